@@ -1,4 +1,4 @@
-// A wallet whose hospital and doctor take catalogue grants, and whose records arrive one by one.
+// A wallet that has a hospital and a doctor, and whose records arrive one by one.
 #pragma once
 
 #include "core/roles/patient/shared_records.h"
@@ -14,8 +14,6 @@ struct ConsentingWallet : PatientTest {
   void SetUp() override {
     visit();
     agree();
-    ASSERT_TRUE(from_doctor(TakesCatalogueGrants{}));
-    change([&](WriteSet& one) { note_catalogue_support(one, hospital_id, true); });
   }
 
   // The JSON has single quotes.

@@ -4,9 +4,11 @@
 #include <gtest/gtest.h>
 
 #include "core/roles/messages/envelopes.h"
+#include "core/roles/patient/consents.h"
 #include "core/roles/patient/emergency_scan.h"
 #include "core/roles/patient/patient_access_list.h"
 #include "core/roles/patient/patient_index.h"
+#include "test/list_grants.h"
 #include "test/sharing.h"
 
 namespace caduceus::roles::patient {
@@ -86,22 +88,35 @@ struct PatientTest : testing::Test {
     ASSERT_TRUE(at_doctor->receive(std::get<Ack>(to_doctor())));
   }
   GrantQuestion question() { return {{7}, hospital_id, {"treatment"}, {"a second opinion"}, 2, Sharing::now + 3'600'000}; }
-  Consent answer_to(const GrantQuestion& asked, std::vector<RecordPlace> places) {
-    return {doctor_id, hospital_id, std::move(places), asked.purpose.value, asked.until, asked.uses, asked.id};
+  ConsentChoice answer_to(const GrantQuestion& asked, const std::vector<RecordPlace>& places) {
+    ConsentChoice choice{doctor_id, asked.purpose.value, asked.until, asked.uses, asked.id};
+    for (const RecordPlace& place : places) choice.chosen.insert({hospital_id, place});
+    return choice;
   }
-  Checked<HeldGrant> grant(const Consent& given) {
-    return step([&](WriteSet& one) { return consent(one, self, given, Sharing::now, world.rng); });
+  Checked<HeldGrant> grant(const ConsentChoice& given) {
+    TRY(const auto made, step([&](WriteSet& one) { return give_consent(one, self, given, Sharing::now, world.rng); }));
+    return made.at(0).held;
   }
-  // Makes a visit, three records, a question, and a grant of the first two records.
-  GrantContent granted() {
+  GrantView stored_list_grant(const ConsentChoice& given) {
+    GrantView made;
+    change([&](WriteSet& one) { made = give_list_grants(one, self, given, Sharing::now, world.rng).at(0); });
+    return made;
+  }
+  // Makes a visit, three records, a question, and a grant of the first two records. A list grant has no terms and no keys.
+  CatalogueGrant granted(bool is_stored_list = false) {
     visit();
     take_all();
     agree();
     EXPECT_EQ(from_doctor(question()), LetterOutcome::question);
-    must(grant(answer_to(question(), {{1, 2}, {1, 1}, {1, 2}})));
-    return must(open_grant(self.identity(), doctor_id, at_doctor->keys(), std::get<SealedGrant>(to_doctor())));
+    const ConsentChoice choice = answer_to(question(), {{1, 2}, {1, 1}});
+    if (is_stored_list) {
+      stored_list_grant(choice);
+      return {must(open_grant(self.identity(), doctor_id, at_doctor->keys(), std::get<SealedGrant>(to_doctor()))).grant};
+    }
+    must(grant(choice));
+    return must(open_grant(self.identity(), doctor_id, at_doctor->keys(), std::get<SealedCatalogueGrant>(to_doctor()))).grant;
   }
-  GrantRequest request_by(const GrantContent& content) {
+  GrantRequest request_by(const CatalogueGrant& content) {
     return must(GrantRequester::begin(world.ppub, world.doctor.signing, world.licence, content.grant, {{{1, 1}}}, Sharing::now, world.rng))
         .request();
   }

@@ -13,8 +13,8 @@ using FrontDeskRequest = std::variant<KeepDeskCode, UseDeskCode, SetRepresentati
 using NumberQuestion = std::variant<MatchPeople, MergeNumbers, ListJoined, FindNumbers, BindNumber, ReserveNumbers, UnbindNumber,
                                     ListRefusedMerges, DismissMerge, ForgetAllNumbers>;
 using FeedQuestion = std::variant<ListFeeds, ListFeedEvents, WatchFeed, CheckUnmatched, ListSystemRecords, AskRestrictedFate>;
-using IntakeRequest =
-    std::variant<FindIntakeRows, ReadIntakeRecord, WriteIntake, ListIntakeSources, WriteFeed, FeedQuestion, ReadSystemRecord>;
+// Done keeps the place of a deleted request.
+using IntakeRequest = std::variant<FindIntakeRows, ReadIntakeRecord, WriteIntake, Done, WriteFeed, FeedQuestion, ReadSystemRecord>;
 using ConsentQuestion = std::variant<AskHeldBack, AskAuthorReads, KeepTeamGrant, AskTeamGrants, AskTeamPatients, AskMarks, AskReading,
                                      AskOwnOrder, AskOwnPage, AskStaffActivity, SetCaseNumber, AskHolds, ReleaseHold, AskOpaqueLog>;
 using OrderRequest = std::variant<PlaceOrder, ApproveOrder, CancelOrder, CancelInvitation, ListOrders, BeginPaperAttempt, FinishPaperOrder,

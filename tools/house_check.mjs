@@ -69,7 +69,7 @@ const largestCycles = {
   'src/app': 2, 'src/client/doctor': 28, 'src/client/hospital': 17, 'src/client/intake': 12, 'src/client/patient': 36,
   'src/client/words': 3, 'src/core/base': 4, 'src/core/clinical': 21, 'src/core/crypto': 3, 'src/core/roles': 2,
   'src/core/roles/doctor': 13, 'src/core/roles/hospital/emergency': 5, 'src/core/roles/hospital/lifecycle': 3,
-  'src/core/roles/hospital/patients': 5, 'src/core/roles/hospital/records': 16, 'src/core/roles/hospital/restore': 2,
+  'src/core/roles/hospital/patients': 5, 'src/core/roles/hospital/records': 15, 'src/core/roles/hospital/restore': 2,
   'src/core/roles/patient': 29, 'src/core/sup': 10, 'src/core/trie': 3, 'src/host/fhir': 9, 'src/host/formats': 17,
   'src/host/hospital/state': 3, 'src/host/med': 2, 'src/host/net': 2, 'src/host/picture': 2, 'src/host/runtime': 3, 'src/host/store': 3,
   'src/servers/fhir_service': 4, 'src/servers/http': 4,

@@ -238,9 +238,6 @@ Result<std::optional<Bytes>> Client::receive(std::chrono::milliseconds /*timeout
 
 ByteView Client::server_certificate() const { return state_->server; }
 
-// Release 0.1.0 knows no sessions.
-unsigned Client::protocol() const { return unnamed_protocol; }
-
 SecretBytes make_tls_key() {
   SecretKey seed;
   SystemRandom().fill(seed.expose());

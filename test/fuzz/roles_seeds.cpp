@@ -104,7 +104,6 @@ void add_record_requests(const Corpus& corpus, Seeds& seeds) {
   add("valid_disputes", roles::AskDisputes{});
   add("valid_answer", roles::AnswerDispute{{10}, {"you were not"}});
   add("valid_make_checkpoint", roles::MakeCheckpoint{});
-  add("valid_tell_again", roles::TellAgain{});
   add("valid_ask_ended", roles::AskEnded{{{{seeds.patient, {1}}}}});
   add("ask_ended_of_nothing", roles::AskEnded{});
   add("valid_offer_licence", roles::OfferLicence{seeds.w.licence});

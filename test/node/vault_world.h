@@ -179,7 +179,7 @@ class SteppedHolder final : Runtime, Transport {
   }
   void pause(PeerId /*peer*/) override {}
   void resume(PeerId /*peer*/) override {}
-  [[nodiscard]] unsigned protocol(PeerId /*peer*/) const override { return 2; }
+  [[nodiscard]] bool is_connected(PeerId /*peer*/) override { return true; }
   void disconnect(PeerId /*peer*/) override {}
   void ban(PeerId /*peer*/, std::chrono::milliseconds /*duration*/) override {}
 

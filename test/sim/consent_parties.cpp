@@ -32,6 +32,7 @@
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/sharing_choices.h"
 #include "core/roles/record_origin.h"
+#include "test/list_grants.h"
 #include "test/sim/story_steps.h"
 
 namespace caduceus::sim::consent {
@@ -79,7 +80,6 @@ struct People {
     for (Id h = 0; h < hospital_count; ++h) {
       auto [initiator, responder] = agree(world, person, world.hospital(h));
       step.put(wallet::visits, hospital(h), initiator);
-      wallet::note_catalogue_support(step, hospital(h), true);
       links.push_back(std::move(responder));
     }
     for (Id r = 0; r < reader_count; ++r) {
@@ -463,8 +463,8 @@ void Parties::give_grants() {
   std::vector<wallet::GrantView> made;
   {
     Step step(*wallet_);
-    wallet::note_catalogue_support(step, choice.reader, !permits[0].is_list);
-    made = wallet::give_consent(step, people().patient, choice, now(), rng_).value();
+    made = permits[0].is_list ? wallet::give_list_grants(step, people().patient, choice, now(), rng_)
+                              : wallet::give_consent(step, people().patient, choice, now(), rng_).value();
   }
   CHECK(made.size() == permits.size());
   for (const Permit& one : permits) deliver(*std::ranges::find(made, people().hospital(one.hospital), &wallet::GrantView::hospital));

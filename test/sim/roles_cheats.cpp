@@ -26,6 +26,18 @@ void DoctorNode::ask_falsely(const Identity& hospital, const AccessRequest& requ
   ask(hospital, AskRecords{std::move(sealed)}, [](const RecordResponse* /*response*/) {});
 }
 
+// Shows a grant, and asks for records whatever the hospital has said to that.
+void DoctorNode::use_falsely(const Grant& grant, const GrantTerms& terms, const RecordPlaces& places, int times) {
+  show(grant, terms, [this, grant, places, times](const RecordResponse* /*shown*/) {
+    for (int i = 0; i < times; ++i) {
+      const auto made = GrantRequester::begin(self_.ppub, self_.keys.signing, self_.licence, grant, places, now(), cluster_.kernel().rng());
+      if (!made) return;
+      cluster_.checker().asks(made->request());
+      ask_falsely(grant.policy.hospital, made->request());
+    }
+  });
+}
+
 // Uses another doctor's newest request, as it left, or his grant for a request of one's own.
 void DoctorNode::steal() {
   const DoctorNode& victim = cluster_.doctor(cluster_.kernel().rng().below(cluster_.setup().doctors));
@@ -40,9 +52,8 @@ void DoctorNode::steal() {
     }
     if (!cluster_.kernel().happens(3)) continue;
     grant.policy.doctor = identity();
-    const RecordPlaces places = grant.policy.records;
-    const auto made = GrantRequester::begin(self_.ppub, self_.keys.signing, self_.licence, grant, places, now(), cluster_.kernel().rng());
-    if (made) ask_falsely(hospital, made->request());
+    const GrantTerms terms = stolen.get(catalogue_grants, grant.policy.id).value().terms;
+    use_falsely(grant, terms, {terms.chosen.items}, 1);
   }
 }
 
@@ -50,14 +61,14 @@ void DoctorNode::steal() {
 void DoctorNode::forge() {
   for (const ReceivedGrant& one : received_grants(step())) {
     Grant grant = one.content.grant;
+    const GrantTerms terms = step().get(catalogue_grants, grant.policy.id).value().terms;
+    RecordPlaces places{terms.chosen.items};
     switch (cluster_.kernel().rng().below(3)) {
       case 0: grant.policy.expires = grant.policy.expires + 3'600'000; break;
       case 1: ++grant.policy.uses; break;
-      default: ++grant.policy.records.items.back().index;
+      default: ++places.items.back().index;
     }
-    const RecordPlaces places = grant.policy.records;
-    const auto made = GrantRequester::begin(self_.ppub, self_.keys.signing, self_.licence, grant, places, now(), cluster_.kernel().rng());
-    if (made) ask_falsely(grant.policy.hospital, made->request());
+    use_falsely(grant, terms, places, 1);
   }
 }
 
@@ -65,11 +76,8 @@ void DoctorNode::forge() {
 void DoctorNode::use_twice_at_once() {
   for (const ReceivedGrant& one : received_grants(step())) {
     const Grant& grant = one.content.grant;
-    for (int times = 0; times < 2; ++times) {
-      const auto made =
-          GrantRequester::begin(self_.ppub, self_.keys.signing, self_.licence, grant, grant.policy.records, now(), cluster_.kernel().rng());
-      if (made) ask_falsely(grant.policy.hospital, made->request());
-    }
+    const GrantTerms terms = step().get(catalogue_grants, grant.policy.id).value().terms;
+    use_falsely(grant, terms, {terms.chosen.items}, 2);
   }
 }
 

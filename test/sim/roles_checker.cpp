@@ -64,6 +64,10 @@ void RolesChecker::delivery_refused(const Deliver& delivery, const std::string& 
   for (const TransactionHash& htxm : record_hashes(delivery.licence.licence.hospital, delivery.group.group)) written_.erase(htxm);
 }
 
+void RolesChecker::asks(const GrantRequest& request) {
+  for (const RecordPlace& place : request.records.items) grants_[policy_hash(request.policy)].asked[place].insert(request_hash(request));
+}
+
 bool RolesChecker::refused(const GrantRequest& request, const std::string& reason, bool cheats) {
   const Policy& policy = request.policy;
   const Granted& grant = grants_[policy_hash(policy)];
@@ -75,7 +79,8 @@ bool RolesChecker::refused(const GrantRequest& request, const std::string& reaso
   if (is(reason, {Reject::grant_used_up}) && !cheats) {
     const HospitalNode& hospital = cluster_.hospital_of(policy.hospital);
     const auto memory = hospital.tables().get(grant_memories, PolicyKey{policy.patient, policy_hash(policy)});
-    is_so = memory && memory->used >= policy.uses;
+    const auto is_spent = [&](const RecordPlace& place) { return grant.asked.at(place).size() > policy.uses; };
+    is_so = memory && memory->used >= policy.uses && std::ranges::any_of(request.records.items, is_spent);
   }
   if (is(reason, {Reject::doctor_revoked})) is_so = cluster_.ledger().revocation(policy.doctor).has_value();
   if (is(reason, {Reject::record_erased})) {
@@ -126,13 +131,15 @@ void RolesChecker::judge(const HospitalNode& hospital, const Identity& caller, c
   Granted& grant = found->second;
   if (policy.doctor != caller) fail("a request is answered to another doctor than the grant's");
   if (policy.hospital != hospital.identity()) fail("a request is answered by another hospital than the grant's");
-  if (!std::ranges::includes(policy.records.items, request.records.items)) fail("records are given out that the grant does not name");
+  if (!std::ranges::includes(grant.chosen, request.records.items)) fail("records are given out that the grant does not name");
   // It takes a moment from the check to the answer, and seconds if that waits for the journal.
   const std::uint64_t delay = cluster_.setup().faults.disks ? 10'000 : 100;
   if (now < policy.not_before || now >= policy.expires + delay) fail("a request is answered by a grant that is not in force");
   if (grant.is_revoked) fail("a request is answered by a grant that was revoked");
-  grant.answered.insert(request_hash(request));
-  if (grant.answered.size() > policy.uses) fail("a grant is used more often than it may be");
+  for (const RecordPlace& place : request.records.items) {
+    grant.answered[place].insert(request_hash(request));
+    if (grant.answered[place].size() > policy.uses) fail("a grant is used more often than it may be");
+  }
 }
 
 void RolesChecker::judge(const HospitalNode& hospital, const Identity& caller, const EmergencyRequest& request, Time now) {

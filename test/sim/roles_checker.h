@@ -36,7 +36,7 @@ class RolesChecker {
   }
 
   // A patient reports a policy that she grants, one that she takes back, and one that she was told is revoked.
-  void granted(const Policy& policy) { grants_[policy_hash(policy)].policy = policy; }
+  void granted(const Policy& policy, std::set<RecordPlace> chosen) { grants_[policy_hash(policy)] = {policy, std::move(chosen)}; }
   void revoking(const Policy& policy) { grants_[policy_hash(policy)].is_being_revoked = true; }
   void revoked(const Policy& policy) { grants_[policy_hash(policy)].is_revoked = true; }
   // A patient refuses an entry of this hospital's log.
@@ -52,6 +52,7 @@ class RolesChecker {
   void delivery_refused(const roles::Deliver& delivery, const std::string& reason);
   // Returns true if there is no use in asking again. Anything may be refused to one who cheats.
   [[nodiscard]] bool refused(const GrantRequest& request, const std::string& reason, bool cheats);
+  void asks(const GrantRequest& request);
   void reading_refused(const roles::EmergencyReading& reading, const std::string& reason, bool cheats);
 
   // A hospital reports that an answer leaves, made at this time of its clock; that any response leaves; that it is told
@@ -79,9 +80,10 @@ class RolesChecker {
  private:
   struct Granted {
     Policy policy;
+    std::set<RecordPlace> chosen{};
     bool is_being_revoked = false;
     bool is_revoked = false;
-    std::set<Bytes32> answered;  // hashes of answered requests
+    std::map<RecordPlace, std::set<Bytes32>> asked{}, answered{};  // the hashes of the requests for each record
   };
   struct Answered {
     Identity patient;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/crypto/hash.h"
+#include "core/roles/catalogue_request.h"
 #include "test/sim/roles_cluster.h"
 
 namespace caduceus::sim {
@@ -182,9 +183,9 @@ void DoctorNode::ask_consent() {
 
 // Wants all of the grant's records, or some of them.
 void DoctorNode::want(const GrantId& id) {
-  const auto grant = step().get(doctor_grants, id);
+  const auto grant = step().get(catalogue_grants, id);
   if (!grant || wanted_.contains(id)) return;
-  RecordPlaces places = grant->content.grant.policy.records;
+  RecordPlaces places{grant->terms.chosen.items};
   if (!cluster_.is_healed() && places.items.size() > 1 && cluster_.kernel().happens(3)) places.items.pop_back();
   wanted_.emplace(id, places);
 }
@@ -206,19 +207,43 @@ void DoctorNode::fetch_wanted(Next next) {
   (*one)();
 }
 
+void DoctorNode::show(const Grant& grant, const GrantTerms& terms, std::function<void(const RecordResponse*)> then) {
+  SeededRng& rng = cluster_.kernel().rng();
+  const Identity& hospital = grant.policy.hospital;
+  const ShownRight right = GrantRight{show_grant(self_.ppub, self_.keys.signing, self_.licence, grant, now(), rng).value(), terms};
+  const auto asking = std::make_shared<CatalogueRequester>(CatalogueRequester::begin(self_.ppub, self_.keys.signing, self_.licence,
+                                                                                     world_.party_of(hospital),
+                                                                                     {{right_id(right, identity()), {}, right}}, now(), rng)
+                                                               .value());
+  ask(hospital, AskCatalogue{asking->sealed()}, [this, asking, then = std::move(then)](const RecordResponse* response) {
+    const auto* const reply = response != nullptr ? std::get_if<CatalogueReply>(response) : nullptr;
+    if (reply == nullptr) return then(response);
+    const CatalogueAnswer answer = asking->open(self_.ppub, reply->answer).value();
+    const auto* const refusal = std::get_if<Refusal>(&answer.results.items.at(0));
+    const RecordResponse outcome = refusal != nullptr ? RecordResponse(*refusal) : RecordResponse(Done{});
+    then(&outcome);
+  });
+}
+
 void DoctorNode::fetch(const GrantId& id, Next next) {
   const auto grant = step().get(doctor_grants, id);
   CHECK(grant.has_value());
-  const Identity hospital = grant->content.grant.policy.hospital;
+  const Grant& given = grant->content.grant;
   WriteSet change = step();
   const auto begun =
-      begin_fetch(change, self_, grant->content.grant, wanted_.at(id), world_.party_of(hospital).sealing, now(), cluster_.kernel().rng());
+      begin_fetch(change, self_, given, wanted_.at(id), world_.party_of(given.policy.hospital).sealing, now(), cluster_.kernel().rng());
   CHECK(begun.has_value());
-  write(change, [this, id, hospital, sealed = begun->sealed, next = std::move(next)] {
-    ask(hospital, AskRecords{sealed}, [this, id, next](const RecordResponse* response) {
+  cluster_.checker().asks(begun->requester.request());
+  write(change, [this, id, given, sealed = begun->sealed, next = std::move(next)] {
+    const auto finish = [this, id, next](const RecordResponse* response) {
       fetched(id, response);
       next();
-    });
+    };
+    show(given, step().get(catalogue_grants, id).value().terms,
+         [this, hospital = given.policy.hospital, sealed, finish](const RecordResponse* shown) {
+           if (shown == nullptr || !std::holds_alternative<Done>(*shown)) return finish(shown);
+           ask(hospital, AskRecords{sealed}, finish);
+         });
   });
 }
 
@@ -241,11 +266,12 @@ void DoctorNode::fetched(const GrantId& id, const RecordResponse* response) {
   const auto* const answer = std::get_if<Answer>(response);
   CHECK(answer != nullptr);
   CHECK(!asked->opened);
-  const auto keys = asked->requester.record_keys(answer->t_a);
+  const CatalogueGrant grant = catalogue_grant_of(step(), step().get(doctor_grants, id).value().content.grant).value();
+  const auto keys = asked->requester.record_keys(answer->t_a, grant.keys_of(request.records));
   CHECK(keys.has_value());
   opened(request.policy.hospital, request.policy.patient, request.records.items, *keys, *answer);
   finish_fetch(change, *asked, sha256(encode(*answer)));
-  const bool is_whole = request.records == request.policy.records;
+  const bool is_whole = request.records.items == grant.terms.chosen.items;
   write(change, [this, id, is_whole] {
     wanted_.erase(id);
     if (is_whole) settled_.insert(id);

@@ -5,6 +5,7 @@
 #include <memory>
 #include <set>
 
+#include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
 #include "core/roles/doctor/doctor_grants.h"
@@ -38,6 +39,8 @@ class DoctorNode final : public PersonNode {
   void deliver(roles::PendingDelivery pending, std::size_t uploaded, Next next);
   void ask_consent();
   void fetch_wanted(Next next);
+  // Shows a grant to its hospital, which then knows its terms. `then` gets Done, a refusal, or null without an answer.
+  void show(const Grant& grant, const GrantTerms& terms, std::function<void(const roles::RecordResponse*)> then);
   void fetch(const roles::GrantId& id, Next next);
   void fetched(const roles::GrantId& id, const roles::RecordResponse* response);
   void want(const roles::GrantId& id);
@@ -51,6 +54,7 @@ class DoctorNode final : public PersonNode {
 
   // These are in roles_cheats.cpp.
   void ask_falsely(const Identity& hospital, const roles::AccessRequest& request);
+  void use_falsely(const Grant& grant, const GrantTerms& terms, const RecordPlaces& places, int times);
   void steal();
   void forge();
   void use_twice_at_once();

@@ -180,7 +180,7 @@ void HospitalNode::send_letter(PeerId relay, NumberedRequest letter) {
   const auto hear = [this, relay, number = letter.number](const RecordResponse& response) {
     server_->on_frame(relay, *frame_of(Channel::answer, NumberedResponse{number, response}));
   };
-  const bool is_forgotten = has(RolesPlant::drop_letter_on_crash) && !is_protocol_probe(letter.request);
+  const bool is_forgotten = has(RolesPlant::drop_letter_on_crash) && letter.request.is<Deposit>();
   if (is_forgotten) after(0, [hear] { hear(Done{}); });
   const Identity& to = others_.at(relay.value() - 1);
   ask(cluster_.number_of(to), identity(), std::move(letter.request),

@@ -90,7 +90,7 @@ class HospitalNode final : public RolesNode, private Transport {
   void send_letter(PeerId relay, roles::NumberedRequest letter);
   void pause(PeerId /*peer*/) override {}
   void resume(PeerId /*peer*/) override {}
-  [[nodiscard]] unsigned protocol(PeerId /*peer*/) const override { return 2; }
+  [[nodiscard]] bool is_connected(PeerId /*peer*/) override { return true; }
   void disconnect(PeerId /*peer*/) override {}
   void ban(PeerId peer, std::chrono::milliseconds duration) override;
   void stop() override {}

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/patient/patient_history.h"
 #include "test/sim/roles_cluster.h"
 
 namespace caduceus::sim {
@@ -46,7 +47,7 @@ void PatientNode::wish() {
 void PatientNode::sync() {
   collect(world_.card(place_).relay, [this] {
     go_on_with_visits([this] {
-      be_told_again([this] {
+      catch_up([this] {
         answer_questions([this] {
           std::vector<Outgoing> letters;
           for (auto& [number, letter] : pat::letters_to_send(step())) letters.push_back({number, letter.relay, std::move(letter.envelope)});
@@ -140,18 +141,29 @@ void PatientNode::go_on_with_visits(Next next) {
 std::optional<Identity> PatientNode::hospital_to_ask_again() const {
   if (!cluster_.is_healed() || !cluster_.loses_mail_of(identity())) return std::nullopt;
   for (const Identity& hospital : pat::visited(step())) {
-    if (!told_again_.contains(hospital)) return hospital;
+    if (!caught_up_.contains(hospital)) return hospital;
   }
   return std::nullopt;
 }
 
-void PatientNode::be_told_again(Next next) {
+void PatientNode::catch_up(Next next) {
   const auto hospital = hospital_to_ask_again();
   if (!hospital) return next();
-  ask(*hospital, TellAgain{}, [this, hospital, next = std::move(next)](const RecordResponse* response) {
-    if (response == nullptr || !std::holds_alternative<Done>(*response)) return next();
-    told_again_.insert(*hospital);
-    be_told_again(next);
+  ask(*hospital, AskHistory{}, [this, hospital, next = std::move(next)](const RecordResponse* response) {
+    const auto* const history = response != nullptr ? std::get_if<History>(response) : nullptr;
+    if (history == nullptr) return next();
+    std::vector<TransactionHash> missed = pat::missed_records(step(), *hospital, *history);
+    if (missed.empty()) {
+      caught_up_.insert(*hospital);
+      return catch_up(next);
+    }
+    missed.resize(std::min(missed.size(), AskLetters::most));
+    ask(*hospital, AskLetters{{std::move(missed)}}, [this, next](const RecordResponse* letters) {
+      if (const auto* const mail = letters != nullptr ? std::get_if<MailList>(letters) : nullptr) {
+        for (const auto& one : mail->envelopes.items) read(one.envelope);
+      }
+      next();
+    });
   });
 }
 
@@ -183,24 +195,25 @@ void PatientNode::grant_unasked() {
 // yet.
 bool PatientNode::consent(const Identity& doctor, const Identity& hospital, const pat::QuestionId& question, Next next) {
   SeededRng& rng = cluster_.kernel().rng();
-  std::vector<RecordPlace> places;
+  pat::RecordNames chosen;
   for (const pat::HeldRecord& record : pat::records_of(step())) {
-    if (record.notice.terms.hospital == hospital && !record.erased && (places.empty() || rng.below(3) != 0)) {
-      places.push_back(record.notice.place);
+    if (record.notice.terms.hospital == hospital && !record.erased && (chosen.empty() || rng.below(3) != 0)) {
+      chosen.insert(record.name());
     }
   }
-  if (places.empty()) return false;
+  if (chosen.empty()) return false;
   const std::uint64_t life = rng.below(3) == 0 ? 20'000 + rng.below(60'000) : 6 * 3'600'000;
   WriteSet given = step();
-  const auto held = pat::consent(
-      given, self_,
-      {doctor, hospital, std::move(places), "treatment", now() + life, static_cast<std::uint32_t>(1 + rng.below(3)), question}, now(), rng);
+  const auto uses = static_cast<std::uint32_t>(1 + rng.below(3));
+  const auto held = pat::give_consent(given, self_, {doctor, "treatment", now() + life, uses, question, chosen}, now(), rng);
   if (!held) {
     if (held.error() != Reject::agreement_unknown) cluster_.checker().fail("a consent is refused: " + std::string(name(held.error())));
     return false;
   }
   // A crash at this moment may leave the grant on disk, though nobody heard that it is.
-  cluster_.checker().granted(held->policy);
+  std::set<RecordPlace> places;
+  for (const pat::RecordName& one : chosen) places.insert(one.place);
+  cluster_.checker().granted(held->at(0).held.policy, std::move(places));
   write(given, std::move(next));
   return true;
 }

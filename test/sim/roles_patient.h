@@ -4,8 +4,8 @@
 
 #include <set>
 
+#include "core/roles/patient/consents.h"
 #include "core/roles/patient/patient_access_list.h"
-#include "core/roles/patient/patient_grants.h"
 #include "core/roles/patient/patient_index.h"
 #include "test/sim/roles_node.h"
 #include "test/sim/roles_world.h"
@@ -31,10 +31,10 @@ class PatientNode final : public PersonNode {
   // These are in roles_patient.cpp.
   void visit(const Identity& hospital, Next next);
   void go_on_with_visits(Next next);
-  // Returns a hospital that the patient asks to tell her of her records again, because her relay dropped letters, and
+  // Returns a hospital that the patient compares her records with, because her relay dropped letters, and
   // does so no more.
   [[nodiscard]] std::optional<Identity> hospital_to_ask_again() const;
-  void be_told_again(Next next);
+  void catch_up(Next next);
   void answer_questions(Next next);
   void grant_unasked();
   [[nodiscard]] bool consent(const Identity& doctor, const Identity& hospital, const roles::patient::QuestionId& question, Next next);
@@ -63,7 +63,7 @@ class PatientNode final : public PersonNode {
   roles::patient::PatientSelf self_;
   roles::patient::MedAccount account_;
   std::uint64_t times_read_ = 0;
-  std::set<Identity> told_again_;  // hospitals that told her again
+  std::set<Identity> caught_up_;  // hospitals of which she was found to lack nothing
 };
 
 }  // namespace caduceus::sim

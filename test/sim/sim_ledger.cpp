@@ -77,7 +77,7 @@ void CountingLedger::committed(const SupBlock& block, const sup::StateRef& /*sta
 std::optional<sup::StatePart> CountingLedger::part(const sup::StateRef& state, ByteView cursor) const {
   const ByteView all(state->roots.state);
   const auto bytes = [](ByteView view) { return Bytes(view.begin(), view.end()); };
-  if (cursor.empty()) return sup::StatePart{{bytes(all.first(4))}, {{1}}, {}};
+  if (cursor.empty()) return sup::StatePart{{bytes(all.first(4))}, {{1}}, TrieProof{}};
   return sup::StatePart{{bytes(all.subspan(4))}, {}, {}};
 }
 

@@ -21,7 +21,6 @@ export const causes = {
   full: ["No space left on device", "Disk quota exceeded", "cannot write {0}: is the disk full?"],
   files: ["Input/output error", "Permission denied", "Read-only file system", "Too many open files"],
   in_use: ["{0} is in use by another caduceus: wait until that process ends, or stop it (it may be a running serve command)"],
-  outdated: ["{0} runs an earlier release, and must be upgraded to 0.3.0 or later"],
   unexpected: [
     "it closed the connection: you may not have access. Its log gives the reason",
     "it sent an unexpected reply",

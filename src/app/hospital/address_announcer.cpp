@@ -15,7 +15,7 @@ struct AddressAnnouncer {
   CommitteeChain committees;
   Identity self;
   TlsCredentials credentials;
-  std::set<Identity> told{};  // the members that have the node's newest statement, or must be upgraded before they can read one
+  std::set<Identity> told{};  // the members that have the node's newest statement
   bool has_met_twin = false;
 
   void run(const std::stop_token& stop) {
@@ -75,11 +75,6 @@ struct AddressAnnouncer {
     for (const auto& [member, theirs] : ask_endpoints(client, rest, question)) {
       if (theirs.all.items.empty() || has_own(theirs)) told.insert(member);
       if (!has_signed && !theirs.all.items.empty()) has_signed = !has_own(give_own_node(theirs));
-    }
-    for (const Identity& member : rest) {
-      if (!client.is_outdated(member)) continue;
-      std::clog << outdated_hospital(member).message + "\n";
-      told.insert(member);
     }
     if (has_signed) told.clear();
     return has_signed;

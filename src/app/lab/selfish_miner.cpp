@@ -36,7 +36,7 @@ class WithholdingTransport final : public Transport {
   }
   void pause(PeerId peer) override { network_.pause(peer); }
   void resume(PeerId peer) override { network_.resume(peer); }
-  [[nodiscard]] unsigned protocol(PeerId peer) const override { return network_.protocol(peer); }
+  [[nodiscard]] bool is_connected(PeerId peer) override { return network_.is_connected(peer); }
   void disconnect(PeerId peer) override { network_.disconnect(peer); }
   void ban(PeerId peer, std::chrono::milliseconds duration) override { network_.ban(peer, duration); }
   void stop() override { network_.stop(); }

@@ -44,7 +44,7 @@ class DirectoryCache {
   [[nodiscard]] std::shared_ptr<const KnownNames> names() const;
 
   // Fetches what is new from one hospital, and verifies it under the keys on SUP. Failure: the hospital or SUP does not
-  // answer; the hospital runs an earlier release; a directory is forged. Nothing changes then.
+  // answer; a directory is forged. Nothing changes then.
   [[nodiscard]] Result<void> refresh(RecordsClient& hospitals, SupReader& sup, const Identity& from);
   // Does the same at most every ten seconds, and ignores a failure. REQUIRES: the hospital has just answered another
   // request, so that nobody waits for one that hangs.

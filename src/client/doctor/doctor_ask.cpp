@@ -135,7 +135,7 @@ Checked<roles::QuestionId> write_request(DoctorSession& session, roles::WriteSet
   if (!input.hospital.empty()) return roles::ask_patient(change, session.self(), card, question, now, rng);
   const roles::ScopedQuestion request{question, input.scope(), {}};
   TRY_VOID(colleague ? roles::pass_on(change, session.self(), card, *colleague, request, now, rng)
-                     : roles::ask_for_all(change, session.self(), card, request, note_for_older_wallets(session, request), now, rng));
+                     : roles::ask_for_all(change, session.self(), card, request, now, rng));
   return question.id;
 }
 

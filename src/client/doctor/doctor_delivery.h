@@ -43,7 +43,7 @@ void drop_unsent(DoctorSession& session);
 enum class Delivery : std::uint8_t { first, again };
 
 // Asks the doctor's hospital whether the patient has added it, without which it stores nothing.
-// Failure: the hospital does not answer, or is of release 0.3.0 and does not know the request.
+// Failure: the hospital does not answer.
 [[nodiscard]] Result<bool> ask_if_linked(DoctorSession& session, const Identity& patient);
 // Says that the patient has not, and where to record instead. The patient may be unconscious, so the advice does not depend on them.
 [[nodiscard]] std::string not_linked_in_words(const DoctorSession& session);

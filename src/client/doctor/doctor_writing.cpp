@@ -159,23 +159,6 @@ Result<void> plan_for_losses(DoctorSession& session, const Identity& patient, st
   return {};
 }
 
-// A hospital before 0.3.0 does not name a patient's earlier identity, which has to give up its numbers.
-void release_moved_numbers(DoctorSession& session, const Identity& patient, std::span<const clinical::Person> subjects) {
-  std::set<Identity> others;
-  for (const clinical::Person& one : subjects)
-    std::ranges::copy(patients_named_by(session.step(), one), std::inserter(others, others.end()));
-  others.erase(patient);
-  for (const Identity& other : others) {
-    const auto answer = session.hospitals().exchange(session.self().hospital(), roles::AskRegister{other});
-    const auto* const refusal = answer ? std::get_if<Refusal>(&*answer) : nullptr;
-    if (refusal == nullptr || refusal->reason.value != name(Reject::patient_moved)) continue;
-    roles::WriteSet step = session.step();
-    step.erase(roles::patient_numbers, other);
-    step.erase(roles::registered_numbers, other);
-    static_cast<void>(session.write(step));  // a failing disk is noticed by the write that follows
-  }
-}
-
 // Returns the patient of an open emergency whom the input names by id or by name.
 std::optional<Identity> emergency_patient_in(const DoctorSession& session, const CardInput& input) {
   const roles::WriteSet view = session.step();
@@ -270,7 +253,6 @@ void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources)
       if (std::ranges::find(subjects, one) == subjects.end()) subjects.push_back(one);
     }
   }
-  release_moved_numbers(session, chart.patient(), subjects);
   Judgement& judged = chart.judged = judge(session.step(), chart.known, subjects, session.language());
   if (chart.is_old_card) judged.warnings.push_back(session.say(Phrase::card_is_old));
   warn_of_holds(session, chart, sources);

@@ -11,7 +11,7 @@ bool connect_abandonably(RecordsClient& client, const Identity& hospital, const 
   const auto node = client.client_of(hospital);
   if (!node) return false;
   (*node)->abandon_when([stop] { return stop.stop_requested(); });
-  return (*node)->protocol().has_value();
+  return (*node)->connect_to_first().has_value();
 }
 
 }  // namespace
@@ -38,14 +38,12 @@ void HospitalWatch::watch(const std::stop_token& stop, const Identity& hospital)
   constexpr std::chrono::milliseconds pause{25};
   const auto began = Clock::now();
   const bool is_connected = connect_abandonably(lease(hospital).client, hospital, stop);
-  bool is_down = !is_connected && Clock::now() - began < probe_patience;
+  const bool is_down = !is_connected && Clock::now() - began < probe_patience;
   while (true) {
     std::optional<roles::ProtocolNumber> answer;
     if (is_connected) {
       const Lease line = lease(hospital);
       if (const auto probed = line.client.probe(hospital, probe_patience)) answer = *probed;
-      // A request to an outdated hospital fails at once, too, and its failure says why.
-      is_down = line.client.is_outdated(hospital);
     }
     std::unique_lock lock(mutex_);
     Standing& standing = standings_.at(hospital);

@@ -7,7 +7,7 @@
 
 namespace caduceus {
 
-// Returns the hospital's verdict, or its refusal: a hospital of 0.3.0 does not know the request. The agent then knows a patient who shares
+// Returns the hospital's verdict, or its refusal. The agent then knows a patient who shares
 // with the care team, and no longer takes the number for somebody else's. It keeps nothing about a patient whom it may not read or ask.
 // Failure: the hospital does not answer; the doctor has reached the hourly limit.
 [[nodiscard]] Result<std::variant<roles::NumberMatch, Refusal>> search_by_number(DoctorSession& session,

@@ -30,8 +30,7 @@ Result<Checked<void>> check_and_take(DoctorSession& session, const roles::Letter
   const auto& referral = std::get<roles::Referral>(letter.content);
   TRY(const auto card, check_patient_account(session, referral.card));
   if (!card) return card;
-  return roles::take_referral(change, session.self(), *from, letter, note_for_older_wallets(session, referral.request), session.now(),
-                              session.random());
+  return roles::take_referral(change, session.self(), *from, letter, session.now(), session.random());
 }
 
 // The doctor's hospital may lack the block with a new account. The patient's mailbox host has it.
@@ -71,13 +70,6 @@ Result<roles::Party> colleague_named(DoctorSession& session, const std::string& 
     if (found) return *std::move(found);
   }
   return session.fail(Phrase::no_such_colleague, {one_line(text)});
-}
-
-std::string note_for_older_wallets(const DoctorSession& session, const roles::ScopedQuestion& request) {
-  std::string note =
-      session.say(Phrase::older_wallet_note, {scope_in_words(clinical::Formatter(session.language()), clinical_scope(request.scope))});
-  if (request.referrer) note += " " + session.say(Phrase::request_passed_by, {session.display_name(request.referrer->doctor)});
-  return note;
 }
 
 Result<void> take_referrals(DoctorSession& session) {

@@ -13,9 +13,6 @@ namespace caduceus {
 // Finds another doctor who is not dismissed, by "dr-lee.h1" or "doctor:dr-lee.h1#1".
 [[nodiscard]] Result<roles::Party> colleague_named(DoctorSession& session, const std::string& text);
 
-// Returns what the patient reads in a wallet that knows only requests for one hospital.
-[[nodiscard]] std::string note_for_older_wallets(const DoctorSession& session, const roles::ScopedQuestion& request);
-
 // Puts a request to the patient into the outbox for each referral that has come. One that is refused is told of (tell())
 // and dropped; one that cannot be checked now stays. Failure: the disk fails.
 [[nodiscard]] Result<void> take_referrals(DoctorSession& session);

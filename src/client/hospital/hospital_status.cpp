@@ -323,7 +323,6 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   if (auto one = med_warning(desk, state)) warnings.push_back(*std::move(one));
   if (const auto one = older_disk_warning(desk.folder().path())) warnings.insert(warnings.begin(), desk.say(*one));
   if (auto one = seat_warning(desk, committees)) warnings.insert(warnings.begin(), *std::move(one));
-  // A node of release 0.3.0 does not know this request.
   const roles::RetirementAlarms alarms = desk.ask(roles::AskRetirementAlarms{}).value_or(roles::RetirementAlarms{});
   for (const roles::RetirementAlarm& one : alarms.items) {
     warnings.insert(

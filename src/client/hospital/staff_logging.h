@@ -53,7 +53,7 @@ struct LoggedCall {
 [[nodiscard]] Result<std::vector<std::string>> patients_concerned(Desk& desk, const Bytes& id);
 
 // Brings the node's staff log up to date for a reader, and returns what could not be forwarded.
-// Failure: the node is down, or runs an earlier release.
+// Failure: the node is down.
 [[nodiscard]] Result<std::vector<std::string>> catch_up_staff_log(Desk& desk);
 
 }  // namespace caduceus

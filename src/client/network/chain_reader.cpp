@@ -136,7 +136,6 @@ void MedReader::leave() {
   std::partition(nodes_.begin(), nodes_.end(), [](const Node& node) { return !node.is_silent; });
   for (Node& node : nodes_) {
     node.client.reset();
-    if (node.is_silent) node.has_pages = false;  // it may come back as another release
     if (std::exchange(node.is_silent, false)) silent_.add(node.where.identity, wall_clock());
   }
   client_.reset();  // another program of this folder may see a newer anchor meanwhile
@@ -158,24 +157,12 @@ NodeClient& MedReader::client_of(Node& node) const {
   return *node.client;
 }
 
-Result<unsigned> MedReader::connect(Node& node) {
-  const auto connected = client_of(node).protocol();
-  if (connected) return *connected;
+Result<void> MedReader::connect(Node& node) {
+  const auto connected = client_of(node).connect_to_first();
+  if (connected) return {};
   node.client.reset();
   node.is_silent = true;
   return tl::unexpected(connected.error());
-}
-
-Result<void> MedReader::reach(Node& node) {
-  constexpr unsigned protocol_of_pages = 4;
-  TRY(const unsigned shown, connect(node));
-  if (shown == Client::unnamed_protocol && !node.has_pages) {
-    TRY(const med::Response probed, ask(node, med::Question(med::AskPlaces::probe)));
-    node.has_pages = std::holds_alternative<med::Places>(probed);
-  }
-  const Result<void> checked = check_release(node.where.identity, node.has_pages ? protocol_of_pages : shown);
-  if (!checked) node.client.reset();  // The next attempt notices an upgrade.
-  return checked;
 }
 
 void MedReader::connect_ahead(const Identity& hospital) {
@@ -262,7 +249,6 @@ Result<std::vector<std::optional<Bytes>>> MedReader::states(std::span<const Byte
 
 Result<std::vector<std::optional<Bytes>>> MedReader::states_at_once(const Asker& node, std::span<const Bytes> keys) {
   std::vector<std::optional<Bytes>> values;
-  TRY_VOID(reach(node.node));
   std::vector<med::ClientRequest> requests;
   for (std::size_t i = 0; i < keys.size(); ++i) {
     if (i % med::AskAnchoredStates::most == 0) requests.push_back({0, med::AskAnchoredStates{}});

@@ -104,7 +104,6 @@ class MedReader {
     PeerAddress where;
     std::optional<NodeClient> client;
     bool is_silent = false, has_lied = false;
-    bool has_pages = false;  // it has answered the probe for med::AskPlaces
   };
   // Asker is an AnchoredClient::Ask for one node.
   struct Asker {
@@ -123,10 +122,7 @@ class MedReader {
   [[nodiscard]] Result<med::Response> ask(Node& node, const med::Request& request);
   [[nodiscard]] Result<std::vector<med::ClientResponse>> ask_all(Node& node, const std::vector<med::ClientRequest>& requests);
   [[nodiscard]] NodeClient& client_of(Node& node) const;
-  // Returns the protocol that the handshake shows.
-  [[nodiscard]] Result<unsigned> connect(Node& node);
-  // Connects, and does check_release(). It probes if the handshake names no protocol.
-  [[nodiscard]] Result<void> reach(Node& node);
+  [[nodiscard]] Result<void> connect(Node& node);
   // Returns a node's unchecked answer about the first records. REQUIRES: there is at least one.
   [[nodiscard]] Result<med::Places> ask_places(Node& node, std::span<const TransactionHash> records);
   // Does AnchoredClient::places(). Without paths, the headers of different stretches are loaded together.

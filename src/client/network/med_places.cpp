@@ -47,7 +47,7 @@ class FoundPlaces {
 }  // namespace
 
 Result<med::Places> MedReader::ask_places(Node& node, std::span<const TransactionHash> records) {
-  TRY_VOID(reach(node));
+  TRY_VOID(connect(node));
   const auto page = records.first(std::min(records.size(), med::AskPlaces::most));
   TRY(med::Response response, ask(node, med::AskPlaces{{std::vector(page.begin(), page.end())}}));
   if (auto* const shown = std::get_if<med::Places>(&response)) return std::move(*shown);

@@ -13,12 +13,6 @@ constexpr std::chrono::seconds connecting{5};
 
 std::chrono::seconds patience_for(const roles::RecordRequest& request) { return std::chrono::seconds(request.row()->seconds); }
 
-// Releases before 0.2.0 refuse the probe.
-unsigned protocol_stated_in(const roles::RecordResponse& probed) {
-  const auto* const stated = std::get_if<roles::ProtocolNumber>(&probed);
-  return stated != nullptr ? stated->number : Client::unnamed_protocol;
-}
-
 void fail_calls_to(const Identity& hospital, std::span<RecordsClient::Call> calls, const Failure& why) {
   for (RecordsClient::Call& call : calls) {
     if (call.hospital == hospital && !std::exchange(call.is_done, true)) call.response = tl::unexpected(why);
@@ -26,16 +20,6 @@ void fail_calls_to(const Identity& hospital, std::span<RecordsClient::Call> call
 }
 
 }  // namespace
-
-Result<void> check_release(const Identity& hospital, unsigned protocol) {
-  constexpr unsigned protocol_of_0_3_0 = 4;
-  if (protocol < protocol_of_0_3_0) return tl::unexpected(outdated_hospital(hospital));
-  return {};
-}
-
-Failure outdated_hospital(const Identity& hospital) {
-  return failure("{0} runs an earlier release, and must be upgraded to 0.3.0 or later", {to_string(hospital)}).value();
-}
 
 NodeClient::NodeClient(TlsCredentials self, std::vector<PeerAddress> nodes, std::size_t answer_limit)
     : self_(std::move(self)), nodes_(std::move(nodes)), answer_limit_(answer_limit) {
@@ -77,11 +61,6 @@ void NodeClient::prefer(const Identity& node) {
   std::ranges::rotate(nodes_, found);
 }
 
-Result<unsigned> NodeClient::protocol() {
-  TRY_VOID(connect_to_first());
-  return client_->protocol();
-}
-
 void NodeClient::pipeline(const std::vector<Frame>& requests, std::chrono::seconds quiet, const Take& take) {
   bool is_good = connect_to_first().has_value();
   for (std::size_t i = 0; is_good && i < requests.size(); ++i) is_good = client_->send(*requests[i], quiet).has_value();
@@ -121,7 +100,6 @@ Result<void> RecordsClient::check_not_spared(const Identity& hospital) const {
 
 tl::unexpected<Failure> RecordsClient::unanswered(const Identity& hospital, Time began, const Failure& why) {
   reached_.erase(hospital);
-  outdated_.erase(hospital);
   silent_.note_failure(hospital, began, wall_clock());
   return failure("{0}: {1}", {to_string(hospital), why});
 }
@@ -137,26 +115,17 @@ Result<NodeClient*> RecordsClient::client_of(const Identity& hospital) {
   return &client->second;
 }
 
-Result<void> RecordsClient::admit(const Identity& hospital, unsigned protocol) {
-  const Result<void> checked = check_release(hospital, protocol);
-  (checked ? reached_ : outdated_).insert(hospital);
-  (checked ? outdated_ : reached_).erase(hospital);
-  if (!checked) hospitals_.at(hospital).client_.reset();
-  return checked;
-}
-
 Result<void> RecordsClient::reach(const Identity& hospital) {
   constexpr std::uint64_t at_once = 1000;  // ms
   if (is_reached(hospital)) return {};
   TRY(NodeClient* const client, client_of(hospital));
   const Time began = wall_clock();
-  auto shown = client->protocol();
+  auto connected = client->connect_to_first();
   // A busy node can drop a handshake. A silent one is waited for only once.
-  if (!shown && distance(began, wall_clock()) < at_once) shown = client->protocol();
-  if (!shown) return unanswered(hospital, began, Failure("no node answered:\n  {0}", {shown.error()}));
-  if (*shown != Client::unnamed_protocol) return admit(hospital, *shown);
-  TRY(const roles::RecordResponse probed, send(hospital, roles::protocol_probe()));
-  return admit(hospital, protocol_stated_in(probed));
+  if (!connected && distance(began, wall_clock()) < at_once) connected = client->connect_to_first();
+  if (!connected) return unanswered(hospital, began, Failure("no node answered:\n  {0}", {connected.error()}));
+  reached_.insert(hospital);
+  return {};
 }
 
 void RecordsClient::reach_each(std::span<const Identity> hospitals) {
@@ -164,14 +133,16 @@ void RecordsClient::reach_each(std::span<const Identity> hospitals) {
   for (const Identity& one : hospitals) {
     if (!is_reached(one)) calls.push_back({one, roles::protocol_probe()});
   }
-  reach_for(calls, connecting);
+  connect_for(calls, connecting);
 }
 
 Result<roles::ProtocolNumber> RecordsClient::probe(const Identity& hospital, std::chrono::milliseconds patience) {
   TRY(NodeClient* const client, client_of(hospital));
   TRY(const auto answer, client->ask<roles::NumberedResponse>(roles::NumberedRequest{0, roles::protocol_probe()}, patience));
-  TRY_VOID(admit(hospital, protocol_stated_in(answer.response)));
-  return std::get<roles::ProtocolNumber>(answer.response);
+  const auto* const stated = std::get_if<roles::ProtocolNumber>(&answer.response);
+  if (stated == nullptr) return unexpected(hospital, answer.response);
+  reached_.insert(hospital);
+  return *stated;
 }
 
 Result<std::vector<roles::RecordResponse>> RecordsClient::exchange_all(const Identity& hospital,
@@ -241,25 +212,8 @@ void RecordsClient::connect_for(std::span<Call> calls, std::chrono::seconds wait
     if (const auto connected = hospitals_.at(call.hospital).connect_to_first(); !connected)
       fail_to_connect(call.hospital, connected.error());
   }
-}
-
-void RecordsClient::reach_for(std::span<Call> calls, std::chrono::seconds wait) {
-  const auto decide = [&](const Identity& hospital, unsigned protocol) {
-    if (const auto admitted = admit(hospital, protocol); !admitted) fail_calls_to(hospital, calls, admitted.error());
-  };
-  connect_for(calls, wait);
-  std::vector<Call> probes;
   for (const Call& call : calls) {
-    if (call.is_done || is_reached(call.hospital) || std::ranges::count(probes, call.hospital, &Call::hospital) > 0) continue;
-    if (const unsigned shown = hospitals_.at(call.hospital).client_.value().protocol(); shown != Client::unnamed_protocol) {
-      decide(call.hospital, shown);
-    } else {
-      probes.push_back({call.hospital, roles::protocol_probe()});
-    }
-  }
-  try_each(probes, wait);
-  for (const Call& one : probes) {
-    if (one.is_done && one.response) decide(one.hospital, protocol_stated_in(*one.response));
+    if (!call.is_done) reached_.insert(call.hospital);
   }
 }
 
@@ -272,7 +226,6 @@ void RecordsClient::try_each(std::span<Call> calls, std::chrono::seconds wait) {
     const Call& call = calls[i];
     if (call.is_done) continue;
     Client& client = hospitals_.at(call.hospital).client_.value();
-    if (!is_reached(call.hospital) && !roles::is_protocol_probe(call.request)) continue;
     clients[i] = &client;
     sent.push_back({&client, *frame_of(Channel::request, roles::NumberedRequest{i, call.request})});
   }
@@ -302,7 +255,6 @@ void RecordsClient::finish(Call& call, Patience patience) {
 
 void RecordsClient::exchange_each(std::span<Call> calls, Patience patience) {
   const std::chrono::seconds wait = patience == Patience::brief ? std::chrono::seconds(2) : connecting;
-  reach_for(calls, wait);
   try_each(calls, wait);
   try_each(calls, wait);  // servers end connections that are idle
   for (Call& call : calls) {

@@ -13,12 +13,6 @@
 
 namespace caduceus {
 
-// Holds the rule that this program needs hospitals of release 0.3.0 or later (docs/operate/upgrading.md). `protocol` is the newest one that
-// the hospital's node speaks. Failure: outdated_hospital().
-[[nodiscard]] Result<void> check_release(const Identity& hospital, unsigned protocol);
-// Says that a hospital must be upgraded.
-[[nodiscard]] Failure outdated_hospital(const Identity& hospital);
-
 // Returns where a node listens now, after a connection to it has failed.
 using Relocate = std::function<std::string(const PeerAddress& failed)>;
 
@@ -76,8 +70,8 @@ class NodeClient {
 
   // Begins to connect to the first one, and does not wait. The next request reports a failure.
   void connect_ahead();
-  // Of the first one (Client::protocol()). Connects to it.
-  [[nodiscard]] Result<unsigned> protocol();
+  // Does nothing if it is connected already.
+  [[nodiscard]] Result<void> connect_to_first();
   // The address of the first one: of whoever answered last.
   [[nodiscard]] const std::string& asked() const { return nodes_.front().address; }
   [[nodiscard]] std::size_t size() const { return nodes_.size(); }
@@ -94,7 +88,6 @@ class NodeClient {
   using Take = std::function<bool(ByteView answer)>;
   Result<void> exchange(const Frame& request, std::chrono::milliseconds patience, const Take& take);
   [[nodiscard]] ClientOptions options_for_first() const;
-  Result<void> connect_to_first();
   // Returns the outcome of an attempt to connect to the first node, or of a second attempt if that node has moved.
   [[nodiscard]] Result<Client> or_relocated(Result<Client> attempt);
   // Of the first node, until all answers are there or none comes for a while.
@@ -112,7 +105,7 @@ class NodeClient {
 };
 
 // Sends hospitals the requests of core/roles/messages/request_list.h, for a doctor's or a patient's command: at each one's records
-// port, over mutual TLS. A hospital that fails check_release() is sent no request, and counts as one that does not answer.
+// port, over mutual TLS.
 class RecordsClient {
  public:
   // AddressOf returns where a hospital's records port listens.
@@ -195,17 +188,14 @@ class RecordsClient {
   };
   [[nodiscard]] Result<void> check_not_spared(const Identity& hospital) const;
 
-  // Sends the protocol probe once. Failure: no answer in time, or check_release() fails.
+  // Sends the protocol probe once. Failure: no answer in time, or another answer.
   [[nodiscard]] Result<roles::ProtocolNumber> probe(const Identity& hospital, std::chrono::milliseconds patience);
-  // Connects and checks the hospital's release, unless is_reached(). Every exchange begins with this.
-  // Failure: no node of the hospital answers, or check_release() fails.
+  // Connects, unless is_reached(). Every exchange begins with this. Failure: no node of the hospital answers.
   [[nodiscard]] Result<void> reach(const Identity& hospital);
   // Tries reach() with several hospitals, in as many round trips as with one. is_reached() then says which have answered.
   void reach_each(std::span<const Identity> hospitals);
-  // Says, without asking, whether the hospital has passed that check, and has not failed to answer since.
+  // Says, without asking, whether the hospital was connected to, and has not failed to answer since.
   [[nodiscard]] bool is_reached(const Identity& hospital) const { return reached_.contains(hospital); }
-  // Says, without asking, whether the last attempt to reach the hospital has found that it must be upgraded.
-  [[nodiscard]] bool is_outdated(const Identity& hospital) const { return outdated_.contains(hospital); }
 
   // Tells a hospital, once, that only this client's TLS key speaks for the member (docs/protocol.md R28). A hospital that
   // cannot be reached is told the next time.
@@ -224,15 +214,11 @@ class RecordsClient {
  private:
   // Notes that an attempt has brought no answer, and returns the failure.
   [[nodiscard]] tl::unexpected<Failure> unanswered(const Identity& hospital, Time began, const Failure& why);
-  // Does check_release(), and notes the outcome. A failure closes the connection, so that the next attempt notices an upgrade.
-  [[nodiscard]] Result<void> admit(const Identity& hospital, unsigned protocol);
-  // Does exchange() without the check of the release.
+  // Sends one frame of exchange(), and a second time if the connection breaks.
   [[nodiscard]] Result<roles::RecordResponse> send(const Identity& hospital, roles::RecordRequest request);
   // Connects for the calls that are not done. Those whose hospital cannot be reached are done afterwards.
   void connect_for(std::span<Call> calls, std::chrono::seconds wait);
-  // Does reach() for the calls that are not done, with all probes under way together. The calls to an outdated hospital are done afterwards.
-  void reach_for(std::span<Call> calls, std::chrono::seconds wait);
-  // Sends those calls once that are not done, and that are probes or go to a hospital that is reached.
+  // Sends those calls once that are not done.
   void try_each(std::span<Call> calls, std::chrono::seconds wait);
   // Makes the call by itself.
   void finish(Call& call, Patience patience);
@@ -241,7 +227,7 @@ class RecordsClient {
   Relocate relocate_;
   TlsCredentials self_;
   std::map<Identity, NodeClient> hospitals_;  // connected when they are first asked
-  std::set<Identity> reached_, outdated_;
+  std::set<Identity> reached_;
   std::set<Identity> bound_;  // that know the member's key
   SilentHosts silent_;
   bool is_sparing_ = false;

@@ -33,16 +33,6 @@ Result<PeerAddress> parse_node(const sup::Genesis& genesis, const std::string& t
 
 sup::AskProof in_state(Bytes key) { return {sup::SnapshotTrie::state, {std::move(key)}}; }
 
-// The height in a page's key; a key of what stands behind the pages, or of nothing, is above all heights.
-std::uint64_t height_in(const std::optional<Bytes>& key) {
-  constexpr std::uint64_t none = UINT64_MAX;
-  if (!key || key->empty() || key->front() != static_cast<Byte>(sup::Table::emergency_page)) return none;
-  Bytes padded = *key;
-  padded.resize(1 + sizeof(std::uint64_t));
-  const auto height = decode<std::uint64_t>(ByteView(padded).subspan(1));
-  return height ? *height : none;
-}
-
 }  // namespace
 
 Checked<Identity> hospital_by_name(const sup::Genesis& genesis, const std::string& name) {
@@ -70,7 +60,7 @@ Result<SupClient> SupClient::make(const sup::Genesis& genesis, TlsCredentials se
   return SupClient(std::move(committees), folder, NodeClient(std::move(self), std::move(parsed), sup_answer_limit));
 }
 
-// A node is asked for epochs only when it has said that there are some: an older program would shut out who asks.
+// A node is asked for epochs only when it has said that there are some.
 Result<void> SupClient::catch_up() {
   TRY(const sup::Reply reply, ask(sup::AskStatus{}, std::chrono::seconds(5)));
   const auto* const status = std::get_if<sup::Status>(&reply);
@@ -118,11 +108,11 @@ Result<Proven> SupClient::check(const sup::AskProof& question, const sup::Reply&
   if (entry == nullptr) {
     auto range = sup::verify_emergencies(block.roots.state, from.value(), emergencies->proof);
     if (!range) return wrong(range.error());
-    return Proven{{}, block.height, block.time, {}, *std::move(range)};
+    return Proven{{}, block.height, block.time, *std::move(range)};
   }
   auto step = sup::verify_step(question, *entry);
   if (!step) return wrong(step.error());
-  return Proven{std::move(step->value), block.height, block.time, std::move(step->next)};
+  return Proven{std::move(step->value), block.height, block.time};
 }
 
 Result<std::optional<Proven>> SupClient::judge(const sup::AskProof& question, const sup::Reply& reply, Height at_least, Time since) {
@@ -231,46 +221,8 @@ Result<Known<std::optional<sup::DisputeRecord>>> SupReader::dispute(const Transa
 
 Result<Known<sup::EmergencyRange>> SupReader::emergencies(const sup::EmergencyCursor& from) {
   TRY(Proven proven, prove(in_state(sup::range_key(from))));
-  if (!proven.range) return emergencies_by_page(from.height);
+  if (!proven.range) return failure("it sent an unexpected reply");
   return Known<sup::EmergencyRange>{*std::move(proven.range), proven.height, proven.time};
-}
-
-// What a proof shows of what follows leads from page to page, over all blocks without any.
-Result<Known<sup::EmergencyRange>> SupReader::emergencies_by_page(Height since) {
-  constexpr std::size_t enough = 16;  // for the caller to save its progress
-  auto step = prove(in_state(sup::StateKey::emergency_page(since, 0)));
-  if (!step) return tl::unexpected(step.error());
-  Known<sup::EmergencyRange> known{{}, step->height, step->time};
-  while (true) {
-    if (step->value) TRY_VOID(add_page(*step, known.value.requests));
-    const Height next(height_in(step->next));
-    if (next > known.height) return known;
-    if (known.value.requests.size() >= enough && next > known.value.requests.back().second.committed.height) {
-      known.value.next = sup::EmergencyCursor{next};
-      return known;
-    }
-    step = prove(in_state(*std::move(step->next)));
-    if (!step) return tl::unexpected(step.error());
-  }
-}
-
-Result<void> SupReader::add_page(const Proven& page, std::vector<Emergency>& all) {
-  constexpr std::size_t at_once = 64;
-  const auto hashes = decode<sup::EmergencyPage>(*page.value);
-  if (!hashes) return refused("a page of emergency requests on SUP", hashes.error());
-  std::vector<sup::AskProof> questions;
-  for (const TransactionHash& htxu : hashes->items) questions.push_back(in_state(sup::StateKey::emergency(htxu)));
-  for (std::size_t first = 0; first < questions.size(); first += at_once) {
-    const std::size_t count = std::min(at_once, questions.size() - first);
-    TRY(const std::vector<Proven> proven, client_.prove(std::span(questions).subspan(first, count), page.height));
-    for (std::size_t i = 0; i < count; ++i) {
-      const TransactionHash& htxu = hashes->items[first + i];
-      const auto record = proven[i].value ? decode<sup::EmergencyRecord>(*proven[i].value) : reject(Reject::truncated);
-      if (!record) return failure("SUP lists the emergency request {0} but does not have it", {to_hex(htxu)});
-      all.emplace_back(htxu, *record);
-    }
-  }
-  return {};
 }
 
 }  // namespace caduceus

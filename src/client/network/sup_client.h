@@ -26,8 +26,7 @@ struct Proven {
   std::optional<Bytes> value;  // or that there is none
   Height height;               // of the block
   Time time;                   // its
-  std::optional<Bytes> next;   // ProvenStep::next
-  std::optional<sup::EmergencyRange> range{};  // under a sup::range_key(), unless the node is of an earlier release
+  std::optional<sup::EmergencyRange> range{};  // under a sup::range_key()
 };
 
 class SupClient {
@@ -106,8 +105,7 @@ class SupReader {
   [[nodiscard]] Result<Known<std::optional<sup::DisputeRecord>>> dispute(const TransactionHash& dispute);
 
   // Returns the next range of all emergency requests. A patient finds their own by the marks (§7), and nobody learns which
-  // these are. A node of an earlier release begins with the whole block of `from`.
-  using Emergency = std::pair<TransactionHash, sup::EmergencyRecord>;
+  // these are.
   [[nodiscard]] Result<Known<sup::EmergencyRange>> emergencies(const sup::EmergencyCursor& from);
 
   // Returns the record under any key of the state.
@@ -133,8 +131,6 @@ class SupReader {
 
  private:
   [[nodiscard]] Result<Proven> prove(const sup::AskProof& question);
-  [[nodiscard]] Result<Known<sup::EmergencyRange>> emergencies_by_page(Height since);
-  [[nodiscard]] Result<void> add_page(const Proven& page, std::vector<Emergency>& all);
 
   SupClient client_;
   Height seen_;

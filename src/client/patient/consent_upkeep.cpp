@@ -85,13 +85,6 @@ roles::StatedName stated_name(const roles::WriteSet& step) {
   return {step.get(pat::own_names, Byte{0}).value_or(Text<0, 256>{})};
 }
 
-Result<void> probe_catalogue(Wallet& wallet, const Identity& hospital) {
-  TRY_VOID(wallet.hospitals().reach(hospital));
-  roles::WriteSet step = wallet.step();
-  pat::note_catalogue_support(step, hospital, true);
-  return step.writes().empty() ? Result<void>() : wallet.commit(step);
-}
-
 bool tell_sharing_choices(Wallet& wallet, const std::set<Identity>& hospitals, std::vector<std::string>& troubles) {
   const std::size_t before = troubles.size();
   for (const Identity& hospital : hospitals) {

@@ -9,8 +9,6 @@ namespace caduceus {
 // Returns the name that a front desk registered, or else the one that the patient typed.
 [[nodiscard]] roles::StatedName stated_name(const roles::WriteSet& step);
 
-// Notes that the hospital has catalogues, as every one does that can be reached. Errors: those of RecordsClient::reach().
-[[nodiscard]] Result<void> probe_catalogue(Wallet& wallet, const Identity& hospital);
 // Sends the take-backs and releases that wait for these hospitals. Returns whether all were confirmed.
 bool tell_sharing_choices(Wallet& wallet, const std::set<Identity>& hospitals, std::vector<std::string>& troubles);
 

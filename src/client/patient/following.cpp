@@ -1,31 +1,11 @@
 #include "client/patient/following.h"
 
-#include "client/patient/consent_upkeep.h"
-#include "core/base/shown_text.h"
-#include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/patient_history.h"
 
 namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
-
-std::vector<std::string> device_warnings(const Wallet& wallet) {
-  std::vector<std::string> all;
-  for (const pat::Device& device : pat::outdated_devices(wallet.step(), wall_clock())) {
-    const std::string& name = device.name.value;
-    all.push_back(wallet.say(Phrase::device_outdated, {name.empty() ? wallet.say(Phrase::device_computer) : one_line(name)}));
-  }
-  return all;
-}
-
-// Returns nothing if the hospital can do what the choice asks of it.
-std::optional<Phrase> shortfall_at(Wallet& wallet, const Identity& hospital, bool is_team) {
-  if (!pat::has_catalogue(wallet.step(), hospital) && !probe_catalogue(wallet, hospital))
-    return is_team ? Phrase::no_team_there : Phrase::no_following_there;
-  const pat::HospitalCursor cursor = pat::cursor_at(wallet.step(), hospital);
-  return cursor.complete < cursor.asked ? std::optional(Phrase::wallet_behind) : std::nullopt;
-}
 
 }  // namespace
 
@@ -50,11 +30,11 @@ FollowingOptions following_options(const Wallet& wallet, const ProposalScope& sc
     if (pat::is_followed_by_default(step, hospital, withholds)) options.usual.push_back(name);
     if (pat::is_followed_by_default(step, hospital, false)) options.usual_if_chosen.push_back(name);
   }
-  step.for_each_under(pat::catalogue_support, {}, [&](const Identity& party, bool has_it) {
-    if (has_it) options.upgraded.push_back(short_name(party));
+  for (const Identity& hospital : pat::visited(step)) options.upgraded.push_back(short_name(hospital));
+  step.for_each_under(pat::doctors, {}, [&](const Identity& doctor, const Responder& /*agreement*/) {
+    options.upgraded.push_back(short_name(doctor));
     return true;
   });
-  options.warnings = device_warnings(wallet);
   return options;
 }
 
@@ -80,20 +60,16 @@ Result<void> follow_at(const Wallet& wallet, const ProposalScope& scope, const s
   return {};
 }
 
-std::vector<std::string> shortfalls_of(Wallet& wallet, const pat::ConsentChoice& choice) {
-  const bool is_team = choice.reader.role == Role::hospital;
-  if (!is_team && !pat::has_catalogue(wallet.step(), choice.reader)) {
-    if (choice.followed.empty()) return {};
-    return {wallet.say(Phrase::no_following_doctor, {wallet.display_name(choice.reader)})};
-  }
-  std::vector<std::string> all = device_warnings(wallet);
+std::vector<std::string> shortfalls_of(const Wallet& wallet, const pat::ConsentChoice& choice) {
+  std::vector<std::string> all;
   std::set<Identity> needed = choice.followed;
-  if (is_team) {
+  if (choice.reader.role == Role::hospital) {
     needed.insert(choice.reader);
     for (const pat::RecordName& one : choice.chosen) needed.insert(one.hospital);
   }
   for (const Identity& hospital : needed) {
-    if (const auto phrase = shortfall_at(wallet, hospital, is_team)) all.push_back(wallet.say(*phrase, {wallet.display_name(hospital)}));
+    const pat::HospitalCursor cursor = pat::cursor_at(wallet.step(), hospital);
+    if (cursor.complete < cursor.asked) all.push_back(wallet.say(Phrase::wallet_behind, {wallet.display_name(hospital)}));
   }
   return all;
 }

@@ -13,8 +13,8 @@ struct FollowingOptions {
   std::vector<std::string> topics{};  // by default; none: the request's period has an end
   std::vector<std::string> hospitals{};  // that may be named
   std::vector<std::string> usual{}, usual_if_chosen{};  // followed by default: if no record there is chosen, and if one is
-  std::vector<std::string> upgraded{};  // the doctors and hospitals that have the catalogue
-  std::vector<std::string> warnings{};
+  std::vector<std::string> upgraded{};  // all linked hospitals and all known doctors
+  std::vector<std::string> warnings{};  // always empty
   CADUCEUS_KEYS(FollowingOptions, topics, hospitals, usual, usual_if_chosen, upgraded, warnings);
 };
 [[nodiscard]] FollowingOptions following_options(const Wallet& wallet, const ProposalScope& scope,
@@ -25,7 +25,7 @@ struct FollowingOptions {
 // Makes the choice follow at the named hospitals, or else at the usual ones. REQUIRES: its records are chosen.
 [[nodiscard]] Result<void> follow_at(const Wallet& wallet, const ProposalScope& scope, const std::vector<std::string>& names,
                                      roles::patient::ConsentChoice& choice);
-// Says in what the grants will fall short of the choice. It first probes hospitals that are not known to have the catalogue.
-[[nodiscard]] std::vector<std::string> shortfalls_of(Wallet& wallet, const roles::patient::ConsentChoice& choice);
+// Says in what the grants will fall short of the choice.
+[[nodiscard]] std::vector<std::string> shortfalls_of(const Wallet& wallet, const roles::patient::ConsentChoice& choice);
 
 }  // namespace caduceus

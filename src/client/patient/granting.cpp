@@ -215,8 +215,6 @@ Result<ExtendedConsent> make_and_send(Wallet& wallet, const pat::ConsentChoice& 
   ExtendedConsent output{{}, false, shortfalls_of(wallet, choice)};
   roles::WriteSet step = wallet.step();
   const auto made = make_consent(wallet, step, choice, earlier);
-  if (!made && made.error() == Reject::policy_records && !output.shortfalls.empty())
-    return wallet.fail(Phrase::refused_in_words, {wallet.say(Phrase::not_granted), clinical::joined(output.shortfalls, " ")});
   if (!made) return wallet.refused(Phrase::not_granted, made.error());
   if (const auto until = own_representation(step).until; until && *until < choice.expires)
     output.shortfalls.push_back(wallet.say(Phrase::ends_with_representation, {to_text(*until)}));

@@ -25,7 +25,6 @@ bool send_leave_choice(Wallet& wallet, roles::WriteSet& step, const Identity& ho
   if (standing) pat::take_standing(step, hospital, *standing);
   if (standing && step.has_under(pat::visits, encode(hospital))) pat::compare_soon(step, hospital);
   pat::HeldStanding held = pat::standing_at(step, hospital);
-  held.is_unsupported = wallet.hospitals().is_outdated(hospital);
   held.tried = wall_clock();
   std::erase_if(held.unconfirmed.items, [&](const roles::LeaveChoice& one) { return is_settled && one.scope == choice.scope; });
   step.put(pat::held_standings, hospital, held);
@@ -123,7 +122,6 @@ void say_held_standing([[maybe_unused]] const Wallet& wallet, [[maybe_unused]] c
   if (held.unconfirmed.items.empty()) return;
   report.say(
       clinical::Formatter(wallet.language()).say("{0} has not confirmed your choice yet. This device will send it again."_t, {shown}));
-  if (held.is_unsupported) report.say(wallet.say(outdated_hospital(hospital)));
 #endif
 }
 
@@ -134,7 +132,6 @@ std::vector<OwnStanding> say_standings(const Wallet& wallet, Report& report) {
   for (const auto& [hospital, held] : pat::all_standings(wallet.step())) {
     if (held.unconfirmed.items.empty() && !held.standing.has_died_or_leaves()) continue;
     OwnStanding& row = all.emplace_back(OwnStanding{short_name(hospital), standing_output(held.standing)});
-    row.unsupported = held.is_unsupported;
     for (const roles::LeaveChoice& one : held.unconfirmed.items)
       (one.scope == roles::LeaveScope::account ? row.wants_closure : row.wants_leave) = one.leaves;
     say_held_standing(wallet, hospital, held, report);

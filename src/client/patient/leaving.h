@@ -11,7 +11,7 @@ struct OwnStanding {
   Flattened<StandingOutput> standing;
   // The choices that the hospital has not confirmed. False is an undo.
   std::optional<bool> wants_leave{}, wants_closure{};
-  bool unsupported = false;
+  bool unsupported = false;  // always
   CADUCEUS_KEYS(OwnStanding, hospital, standing, wants_leave, wants_closure, unsupported);
 };
 // Lists the hospitals about which there is something to say. It asks nobody.

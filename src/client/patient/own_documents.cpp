@@ -94,7 +94,6 @@ Result<roles::AnswerTo<Request>> ask_about_document(Wallet& wallet, const Identi
                                                     std::string* reason = nullptr) {
   const std::string name = wallet.display_name(hospital);
   const auto response = wallet.hospitals().exchange(hospital, request);
-  if (!response && wallet.hospitals().is_outdated(hospital)) return tl::unexpected(response.error());
   if (!response) return wallet.fail(Phrase::document_unreachable, {name});
   const auto* const refusal = std::get_if<Refusal>(&*response);
   if (refusal == nullptr) return RecordsClient::answer_to<Request>(hospital, response);

@@ -92,10 +92,7 @@ TEST_F(SummaryOfWallet, names_the_record_and_what_has_to_be_read) {
 TEST_F(SummaryOfWallet, warns_of_a_hospital_that_was_never_loaded) {
   visit();
   const auto warns = [&](Time complete) {
-    change([&](WriteSet& one) {
-      note_catalogue_support(one, hospital_id, true);
-      one.put(hospital_cursors, hospital_id, HospitalCursor{{}, Sharing::now, complete, {}});
-    });
+    change([&](WriteSet& one) { one.put(hospital_cursors, hospital_id, HospitalCursor{{}, Sharing::now, complete, {}}); });
     return chart().dump().find("has not listed its records") != std::string::npos;
   };
   EXPECT_TRUE(warns(Time(0)));

@@ -214,11 +214,6 @@ void send_letters(Wallet& wallet, std::vector<std::string>& troubles) {
   const auto posted = wallet.post().send();
   if (!posted) return troubles.push_back(wallet.say(posted.error()));
   for (const auto& [host, why] : posted->failures) troubles.push_back(wallet.say(why));
-  for (const auto& [doctor, host] : posted->diverted) {
-    // Only agents that take catalogue grants poll fallbacks.
-    if (!pat::has_catalogue(wallet.step(), doctor))
-      troubles.push_back(wallet.say(Phrase::mail_awaits_host, {wallet.display_name(doctor), wallet.display_name(host)}));
-  }
   share_changes(wallet);
 }
 

@@ -134,8 +134,9 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   WriteSet active = wallet.step();
   const auto done = pat::visit_acknowledged(active, hospital, ack);
   if (!done) return wallet.refused(Phrase::visit_refused, done.error());
+  pat::note_catalogue_support(active, hospital);
   TRY_VOID(wallet.commit(active));
-  if (probe_catalogue(wallet, hospital)) announce_paging(wallet, hospital);  // sync() tries again
+  announce_paging(wallet, hospital);  // sync() tries again
   share_changes(wallet);
   static_cast<void>(fetch_own_entry(wallet, hospital));
   return Visited{true, keep_backup_current(wallet)};

@@ -91,7 +91,7 @@ std::optional<std::uint64_t> try_comparing(Wallet& wallet, const Identity& hospi
 // Loads pages, and says whether more are left for the next round. The history brings what a failed page did not, unless the
 // hospital has stopped answering, which `reached` then says.
 bool pauses_loading(Wallet& wallet, const Identity& hospital, std::optional<std::uint64_t> pages, Result<void>& reached, Synced& synced) {
-  if (!reached || !probe_catalogue(wallet, hospital)) return false;
+  if (!reached) return false;
   const auto loaded = load_pages(wallet, hospital, pages.value_or(UINT64_MAX), synced);
   if (!loaded && !wallet.hospitals().is_reached(hospital)) reached = tl::unexpected(loaded.error());
   if (!loaded || !pat::queue_at(wallet.step(), hospital).is_loading()) return false;

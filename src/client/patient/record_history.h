@@ -9,7 +9,7 @@ namespace caduceus {
 // only those are asked whose turn has come. A hospital that does not answer is a trouble.
 void compare_with_hospitals(Wallet& wallet, const SyncOptions& options, Synced& synced);
 
-// Has the hospital take the exclusions that it is not known to have. Errors: it does not answer, or runs an earlier release.
+// Has the hospital take the exclusions that it is not known to have. Errors: it does not answer.
 [[nodiscard]] Result<void> tell_exclusions(Wallet& wallet, const Identity& hospital);
 
 }  // namespace caduceus

@@ -137,10 +137,7 @@ std::vector<std::string> release_notices(const Wallet& wallet) {
 
 bool is_unloaded(const roles::WriteSet& step, const Identity& hospital) {
   const auto cursor = step.get(pat::hospital_cursors, hospital);
-  if (!cursor || cursor->after || cursor->complete != Time(0) || pat::queue_at(step, hospital).has_begun) return false;
-  const auto recovery = pat::recovery_of(step);
-  if (recovery && std::ranges::count(recovery->to_tell.items, hospital) > 0) return true;
-  return pat::has_catalogue(step, hospital);
+  return cursor && !cursor->after && cursor->complete == Time(0) && !pat::queue_at(step, hospital).has_begun;
 }
 
 void announce_paging(Wallet& wallet, const Identity& hospital) {

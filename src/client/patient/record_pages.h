@@ -7,7 +7,6 @@
 namespace caduceus {
 
 // Goes on with a hospital's queue, or makes a new one, for at most so many pages.
-// REQUIRES: the hospital has protocol 4.
 [[nodiscard]] Result<void> load_pages(Wallet& wallet, const Identity& hospital, std::uint64_t pages, Synced& synced);
 // Loads one page from each hospital that this device has never asked. If that brings any record, the round is to end there.
 void load_first_pages(Wallet& wallet, Synced& synced);

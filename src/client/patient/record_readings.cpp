@@ -106,7 +106,7 @@ std::optional<std::string> fetch_reading(Wallet& wallet, const pat::HeldRecord& 
   const pat::RecordName name = record.name();
   std::string own = formats::current_reading(std::move(stored));
   if (!awaits_readers(record.notice.media_type.value, own)) return own;
-  if (!pat::has_catalogue(wallet.step(), name.hospital) || !wallet.hospitals().is_reached(name.hospital)) return std::nullopt;
+  if (!wallet.hospitals().is_reached(name.hospital)) return std::nullopt;
   const roles::AskReading ask{name.place, wallet.rng().bytes<32>()};
   const auto answer = wallet.hospitals().ask(name.hospital, ask);
   const auto link = pat::visit_at(wallet.step(), name.hospital);

@@ -180,25 +180,16 @@ Result<void> check_take_back(Wallet& wallet, const roles::WriteSet& after, const
   return {};
 }
 
-Result<void> require_catalogue(Wallet& wallet, const Identity& hospital) {
-  return pat::has_catalogue(wallet.step(), hospital) ? Result<void>() : probe_catalogue(wallet, hospital);
-}
-
 Result<Reported<TakenBackRecords>> take_records_back(Wallet& wallet, const TakeBackInput& input) {
   TRY(const std::vector<pat::GrantView> consent, input.grant.consent(wallet, Phrase::not_taken_back));
   const Identity& reader = consent.front().reader();
   if (consent.front().lacks_terms() && reader == care_team()) return wallet.fail(Phrase::terms_unknown);
-  // An agent of an earlier release would keep its copy, and could no longer fetch the other records.
-  const bool has_only_lists = std::ranges::none_of(consent, [](const pat::GrantView& one) { return is_catalogue_grant(one.held.policy); });
-  if (has_only_lists && !pat::has_catalogue(wallet.step(), reader))
-    return wallet.fail(Phrase::no_take_back_there, {wallet.display_name(reader)});
   Reported<TakenBackRecords> report;
   finish_loading(wallet, report.troubles);
   TRY(const pat::RecordNames names, records_named(wallet, {}, input.records));
   if (names.empty()) return wallet.fail(Phrase::nothing_chosen);
   std::set<Identity> hospitals;
   for (const pat::RecordName& name : names) hospitals.insert(name.hospital);
-  for (const Identity& hospital : hospitals) TRY_VOID(require_catalogue(wallet, hospital));
 
   roles::WriteSet step = wallet.step();
   for (const pat::RecordName& name : names) {

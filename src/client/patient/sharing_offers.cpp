@@ -98,7 +98,7 @@ class OfferFinder {
   void add_older_terms(std::span<const pat::GrantView> all) {
     const Identity& reader = all.front().reader();
     const Bytes32 id = hash({as_bytes("older terms"), encode(reader)});
-    if (std::ranges::any_of(all, &pat::GrantView::is_version_2) || !pat::has_catalogue(step_, reader)) return;
+    if (std::ranges::any_of(all, &pat::GrantView::is_version_2)) return;
     if (step_.get(pat::declined_offers, id)) return;
     const auto rank = [](const pat::GrantView& one) { return std::pair(one.topics() != 0, one.held.policy.expires); };
     const pat::GrantView* best = nullptr;
@@ -118,8 +118,7 @@ class OfferFinder {
     }
     if (following == nullptr) return;
     for (const Identity& hospital : pat::hospitals_to_follow(step_, {})) {
-      if (!followed.contains(hospital) && pat::has_catalogue(step_, hospital))
-        add(*following, OfferKind::hospital, {hospital, catalogue_place});
+      if (!followed.contains(hospital)) add(*following, OfferKind::hospital, {hospital, catalogue_place});
     }
   }
 

@@ -97,13 +97,12 @@ TEST_F(OffersToShare, have_a_consent_that_followed_and_has_run_out) {
 }
 
 TEST_F(OffersToShare, have_the_newest_version_for_a_list_grant) {
-  change([&](WriteSet& one) { note_catalogue_support(one, doctor_id, false); });
   const HeldRecord first = arrives();
-  const GrantView given = must(give(choice_of({first.name()}))).at(0);
+  const GrantView given = stored_list_grant(choice_of({first.name()}));
   const HeldRecord second = arrives("{}", &first), third = arrives("{}", &second);
   EXPECT_EQ(offered()[OfferKind::update], Numbers{third.notice.place});
   EXPECT_EQ(extend(given, {third.name()}).size(), 1U);
-  EXPECT_TRUE(offered().empty());
+  EXPECT_FALSE(offered().contains(OfferKind::update));
 }
 
 TEST_F(OffersToShare, have_what_was_held_back_but_not_what_went_out) {

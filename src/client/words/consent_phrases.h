@@ -11,7 +11,6 @@
   X(handover_missing, "no hand-over {0} is waiting: it may have ended, or been accepted already")                                                              \
   X(no_such_colleague, "no other doctor \"{0}\" works at a member hospital: give the whole name, such as dr-lee.h1")                                           \
   X(all_hospitals_scope, "all hospitals ({0})")                                                                                                                \
-  X(older_wallet_note, "[Requested from all your hospitals: {0}. This version of your app can answer for one hospital only.]")                                 \
   X(older_wallet_answered, "The patient's app is an older version and answered for {0} only. Ask for other hospitals one at a time.")                          \
   X(grants_on_their_way, "Part of the patient's answer has not arrived yet.")                                                                                  \
   X(request_passed_by, "Passed on by {0}.")                                                                                                                    \

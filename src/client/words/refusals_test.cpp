@@ -24,7 +24,7 @@ constexpr auto rejects = std::to_array<Reject>({
 
 // Reasons of nodes that are no Reject.
 const std::set<std::string_view> other_reasons{
-    "busy", "dropped", "no-commit-yet", "block-not-here", "record-not-here", "authority-failed", "no-network-file", "older-release"};
+    "busy", "dropped", "no-commit-yet", "block-not-here", "record-not-here", "authority-failed", "no-network-file"};
 
 // Rejects that pass between nodes, or that only a faulty program causes. Whoever adds a Reject either gives it words in
 // refusal_words.cpp, or names it here.

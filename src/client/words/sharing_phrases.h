@@ -17,13 +17,6 @@
   X(follow_nowhere, "you have excluded or left out each hospital: name those to follow with --hospitals")                                                                                                     \
   X(does_not_follow, "this grant does not follow: give a new one with --follow")                                                                                                                              \
   X(team_too_long, "a care team can be given access for at most 90 days")                                                                                                                                     \
-  X(no_following_doctor, "{0} will not get later records, because their program has to be updated first.")                                                                                                    \
-  X(no_following_there, "Later records at {0} will not be shared, because it runs an older version or could not be reached.")                                                                                 \
-  X(no_team_there,                                                                                                                                                                                            \
-    "{0} cannot take part in sharing with a care team, because it runs an older version or could not be reached. Its records are " "not shared.")                                                             \
-  X(no_take_back_there,                                                                                                                                                                                       \
-    "{0} runs an older version, which cannot take back a single record. Stop sharing, and then share the other records again.")                                                                               \
-  X(device_outdated, "Update the app on your other device ({0}). Until then it shows a false alarm when these records are read.")                                                                             \
   X(choice_waits, "{0} has not confirmed your choice, so it is not in effect yet. It will be sent again: {1}")                                                                                                \
   X(coverage_unchecked, "{0} has not said yet which of your newest records it shares.")                                                                                                                       \
   X(consent_extended, "This is now shared with {0}.")                                                                                                                                                         \

@@ -95,18 +95,16 @@ struct AskPlace {
   TransactionHash htxm{};
   static auto fields(auto& self, auto visit) { return visit(self.htxm); }
 };
-// AskAnchoredStates asks what stands under these keys after the node's anchor, whichever that is. Releases before 0.2.0
-// ban the asker.
+// AskAnchoredStates asks what stands under these keys after the node's anchor, whichever that is.
 struct AskAnchoredStates {
   static constexpr std::size_t most = 32;
   List<Blob<1, most_trie_key>, most, 1> keys;
   static auto fields(auto& self, auto visit) { return visit(self.keys); }
 };
-// AskPlaces asks for the blocks of a page of records, and for the proof of their finality. Nodes before protocol 4 ban
-// the asker.
+// AskPlaces asks for the blocks of a page of records, and for the proof of their finality.
 struct AskPlaces {
   static constexpr std::size_t most = 256;
-  // Every release takes this question. A node that knows AskPlaces answers by empty Places, and any other by NotHeld.
+  // Browser wallets of 0.4.0 ask this first, and go on only if the answer is empty Places.
   static constexpr AskRecord probe{};
 
   List<TransactionHash, most, 1> records;

@@ -37,7 +37,7 @@ TEST_F(RequestForAll, names_a_referrer_only_for_what_that_doctor_signed) {
   EXPECT_EQ(from_doctor(signed_for(doctor_id)), LetterOutcome::question);
 }
 
-TEST_F(RequestForAll, takes_one_letter_and_one_more_for_each_256_records) {
+TEST_F(RequestForAll, takes_two_letters_for_any_number_of_records_at_a_hospital) {
   visit();
   take_all(300);
   agree();
@@ -48,7 +48,7 @@ TEST_F(RequestForAll, takes_one_letter_and_one_more_for_each_256_records) {
     for (std::uint32_t i = size; i > 0; --i) choice.chosen.insert(RecordName{hospital_id, {1, i}});
     const std::size_t before = letters_to_send(view()).size();
     ASSERT_TRUE(step([&](WriteSet& one) { return give_consent(one, self, choice, Sharing::now, world.rng); }));
-    EXPECT_EQ(letters_to_send(view()).size() - before, 1 + (size + 255) / 256);
+    EXPECT_EQ(letters_to_send(view()).size() - before, 2U);
   }
 }
 

@@ -17,7 +17,7 @@ struct StatedName {
 struct CatalogueGrantContent {
   ByteArray<16> question{};  // that it answers; zeros: none
   ByteArray<16> consent{};  // the same in all grants that the patient gave in one step
-  List<Identity, 1024, 1> hospitals{};  // of each of those grants, list grants included, and those that cannot serve a team
+  List<Identity, 1024, 1> hospitals{};  // of each of those grants, and the unserved_hospitals of a team
   CatalogueGrant grant{};
   StatedName patient{};
 

@@ -6,7 +6,7 @@
 //   doctor → doctor     Referral, ReferralTaken (§6)               SealedHandover (§17)
 //   patient → doctor    Reply, Ack                                 GrantCount, SealedGrant, SealedCatalogueGrant, GrantDenied, GrantEnded
 //   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply     ErrorReport
-//   hospital → doctor   SignedStatuses (§5), of a record that the doctor has read     CatalogueChanged (§17)
+//   hospital → doctor   CatalogueChanged (§17)     SignedStatuses (§5), which only hospitals up to 0.4.0 send
 #pragma once
 
 #include <variant>

@@ -82,7 +82,7 @@ void StateSync::begin(Tick now) {
     const auto& [from, offer] = *next;
     if (liars_.contains(from) || std::ranges::find(takings_, from, &Taking::from) != takings_.end()) continue;
     last_source_ = from;
-    takings_.push_back({from, offer.proof, block_hash(offer.proof.block), ledger_.restore(), {}, 0, 0, {}, now});
+    takings_.push_back({from, offer.proof, block_hash(offer.proof.block), ledger_.restore(), {}, 0, {}, now});
     return;
   }
 }
@@ -90,8 +90,7 @@ void StateSync::begin(Tick now) {
 bool StateSync::fits(Taking& taking, const SnapshotPart& part) {
   if (!taking.restorer->add(part.content.value)) return false;
   if (part.next.value.empty()) return true;
-  if (!part.proof.value) return ++taking.unproven <= most_unproven;
-  return !part.content.value.empty() && taking.restorer->check(taking.proof.block.roots, *part.proof.value).has_value();
+  return part.proof.value && !part.content.value.empty() && taking.restorer->check(taking.proof.block.roots, *part.proof.value).has_value();
 }
 
 std::optional<StateSync::Joined> StateSync::take(Place from, const SnapshotPart& part) {

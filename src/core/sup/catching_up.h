@@ -127,14 +127,10 @@ class StateSync {
     BlockHash block{};
     std::unique_ptr<Restorer> restorer;
     Blob<0, most_cursor_bytes> cursor;
-    std::size_t unproven = 0;  // counts parts without a proof
     unsigned asked = 0;  // counts requests for this part
     Tick next;
     Tick begun;
   };
-  // Programs of protocol 1 send parts without a proof. This limits how many are taken, for what they may cost in
-  // memory.
-  static constexpr std::size_t most_unproven = 16;
   static constexpr unsigned most_asked = 3;
 
   // Asks one more replica for the state, if it is time.

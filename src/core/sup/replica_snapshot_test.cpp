@@ -10,7 +10,7 @@ class replica_snapshot : public replica {
   [[nodiscard]] SnapshotPart part(const Bytes& cursor) const {
     sim::CountingLedger ledger;
     auto part = ledger.part(ledger.load(a.block.header), cursor);
-    return {block_hash(a.block.header), {cursor}, std::move(part->content), std::move(part->next), {}};
+    return {block_hash(a.block.header), {cursor}, std::move(part->content), std::move(part->next), {std::move(part->proof)}};
   }
   // Both signers that were asked for blocks offer a snapshot instead.
   void offer_both() {
@@ -203,17 +203,12 @@ TEST_F(replica_snapshot, of_a_liar_is_refused_and_the_next_signers_is_taken) {
   EXPECT_EQ(out_.joined, a.block.header);
 }
 
-// Programs of protocol 1 send parts that prove nothing, so not many are taken.
-TEST_F(replica_snapshot, without_an_end_is_given_up) {
+TEST_F(replica_snapshot, whose_part_has_no_proof_is_given_up) {
   fall_behind();
   offer_both();
-  SnapshotPart nothing{block_hash(a.block.header), {}, {}, {{1}}, {}};
-  std::size_t parts = 0;
-  while (asked<SnapshotRequest>() == std::vector<Place>{1}) {
-    ASSERT_LE(++parts, 17);
-    hear(1, nothing);
-    nothing.cursor = nothing.next;
-  }
+  SnapshotPart unproven = part({});
+  unproven.proof = {};
+  hear(1, unproven);
   EXPECT_EQ(asked<SnapshotRequest>(), std::vector<Place>{2});
 }
 
@@ -221,14 +216,14 @@ TEST_F(replica_snapshot, without_an_end_is_given_up) {
 TEST_F(replica_snapshot, one_that_takes_its_time_is_not_the_only_one_asked_for_long) {
   fall_behind();
   offer_both();
-  SnapshotPart nothing{block_hash(a.block.header), {}, {}, {{1}}, {}};
+  SnapshotPart little{block_hash(a.block.header), {}, {{0}}, {{1}}, {TrieProof{}}};
   std::uint64_t waited = 0;
   while (std::ranges::count(asked<SnapshotRequest>(), Place{2}) == 0) {
     ASSERT_LE(waited, (StateSync::hedge + 3) * 200);
     // Each part comes just before it would be given up.
     if (waited % 400 == 0 && waited > 0) {
-      hear(1, nothing);
-      nothing.cursor = nothing.next;
+      hear(1, little);
+      little.cursor = little.next;
     }
     wait(200);
     waited += 200;

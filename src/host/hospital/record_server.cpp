@@ -13,7 +13,6 @@ namespace caduceus {
 namespace {
 
 constexpr std::chrono::seconds caller_ban_time{60};
-constexpr std::uint64_t greeting_probe = 0;  // no other request to a hospital has this number
 
 // A service's on() either answers the call, now or later, or returns why it is refused.
 template <class Service, class Request>
@@ -170,8 +169,9 @@ void RecordServer::on_up(PeerId peer, const Caller& who) {
   if (identity == nullptr) return;
   callers_.insert_or_assign(peer, std::make_shared<ConnectedCaller>(ConnectedCaller{*identity, transport_->key_of(peer)}));
   if (peer.value() <= hospitals_.size()) {
-    transport_->send(peer, frame_of(Channel::request, roles::NumberedRequest{greeting_probe, roles::protocol_probe()}));
+    letters_.connected(peer);
     directories_.connected(peer);
+    new_keys_.connected(*identity, peer);
   }
   context_->connected(*identity, peer);
   questions_.connected(peer);
@@ -184,7 +184,6 @@ void RecordServer::on_down(PeerId peer) {
   context_->disconnected(caller->second->identity, peer);
   if (peer.value() <= hospitals_.size()) {
     letters_.disconnected(peer);
-    level_.disconnected(peer);
     directories_.disconnected(peer);
     new_keys_.disconnected(caller->second->identity);
   }
@@ -224,11 +223,14 @@ Checked<std::shared_ptr<RecordServer::Decoded>> RecordServer::decode_for(const I
 
 void RecordServer::ask(PeerId from, const Connected& caller, Bytes frame) {
   struct Arrived {
+    std::uint64_t number = 0;  // is known even if the request does not decode
     Checked<roles::NumberedRequest> frame;
     Checked<std::shared_ptr<Decoded>> decoded;
   };
   const std::size_t size = context_->received(caller->identity, frame.size());
   const auto take = [this, from, caller, size](const Arrived& one, bool is_there) {
+    if (is_there && (transport_->is_outdated(from) || (!one.frame && one.frame.error() == Reject::program_outdated)))
+      return context_->refuse({from, caller->identity, one.number, size, {}, nullptr, caller}, Reject::program_outdated);
     const roles::RequestRow* const row = one.frame ? one.frame->request.row() : nullptr;
     // What an envelope holds may be a later release's, so it is only refused.
     const bool is_garbage = !one.decoded && one.decoded.error() != Reject::caller_other &&
@@ -236,17 +238,18 @@ void RecordServer::ask(PeerId from, const Connected& caller, Bytes frame) {
     if (!is_there || is_garbage) context_->drop(caller->identity, size);
     if (!is_there) return;
     if (is_garbage) return ban(from, std::string(explain(one.decoded.error())));
-    RecordCall call{from, caller->identity, one.frame->number, size, {}, row, caller};
+    RecordCall call{from, caller->identity, one.number, size, {}, row, caller};
     if (!roles::is_protocol_probe(one.frame->request)) return admit(std::move(call), one.decoded);
-    // Anybody may send the probe: a refusal would say that this is an earlier release.
+    // Anybody may send the probe. Programs of 0.4.0 take a refusal for an outdated hospital.
     const ChainAccess::Heights heights = context_->chains().heights();
     context_->answer(call, roles::ProtocolNumber{roles::records_protocol, heights.sup, heights.sup_time});
   };
   context_->work(
       [this, who = caller->identity, frame = std::move(frame)](RecordContext::Worker& /*own*/) mutable {
         const auto read = decode<roles::NumberedRequest>(ByteView(frame).subspan(1));
+        const auto number = decode<std::uint64_t>(ByteView(frame).subspan(1, std::min(frame.size() - 1, sizeof(std::uint64_t))));
         wipe(frame.data(), frame.size());  // there may be a key in it
-        return Arrived{read, read ? decode_for(who, read->request) : reject(read.error())};
+        return Arrived{number.value_or(0), read, read ? decode_for(who, read->request) : reject(read.error())};
       },
       [this, from, take](const Arrived& one) { questions_.add(from, [take, one](bool is_there) { take(one, is_there); }); });
 }
@@ -269,13 +272,10 @@ Checked<void> RecordServer::take_part(RecordCall call, const roles::IntakePart& 
 void RecordServer::hear(PeerId from, const Bytes& frame) {
   const auto response = decode<roles::NumberedResponse>(ByteView(frame).subspan(1));
   if (!response) return ban(from, std::string(explain(response.error())));
-  const auto* const protocol = std::get_if<roles::ProtocolNumber>(&response->response);
-  if (response->number == greeting_probe) letters_.connected(from, protocol != nullptr ? protocol->number : 0);
   letters_.on_response(from, *response);
   front_.on_response(from, *response);
-  level_.on_response(from, *response);
   directories_.on_response(from, *response);
-  new_keys_.on_response(from, hospitals_.at(from.value() - 1), *response);
+  new_keys_.on_response(hospitals_.at(from.value() - 1), *response);
 }
 
 }  // namespace caduceus

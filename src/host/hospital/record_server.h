@@ -136,7 +136,7 @@ class RecordServer final : public TransportEvents {
   RecordEndings endings_{*context_};
   RecordLetters letters_{*context_, hospitals_};
   RecordNotifications notifications_;
-  LevelAnnouncer level_{*context_, hospitals_};
+  LevelAnnouncer level_{*context_};
   DirectoryExchange directories_{*context_, endings_};
   EnrolmentFront front_{*context_, hospitals_};
   RecordRenewals renewals_{*context_};
@@ -162,7 +162,7 @@ class RecordServer final : public TransportEvents {
   RecordAdmin admin_{*context_, letters_};
   RecordDisputes disputes_{*context_, letters_};
   RecordAnswers answers_{*context_, streams_, letters_};
-  Protocol3Answers earlier_readers_{*context_, letters_};
+  Protocol3Answers earlier_readers_{*context_};
   RecordCatalogues catalogues_{*context_, analyses_, endings_, letters_};
   RecordConsents consents_{*context_, analyses_, endings_};
   RecordLinks links_{*context_, endings_};

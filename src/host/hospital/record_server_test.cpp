@@ -311,36 +311,6 @@ TEST_F(record_server, a_record_that_cannot_be_read_holds_up_no_other_letter) {
   }));
 }
 
-// Her relay was restored from a backup, or never was honest.
-TEST_F(record_server, a_patient_is_told_of_her_records_again) {
-  EXPECT_EQ(refusal(patient(), roles::TellAgain{}), name_of(Reject::visit_unknown));
-  write_records(3);
-  const auto told = [&] { return letters_of<roles::RecordNotice>().size(); };
-  ASSERT_TRUE(until([&] { return told() == 3; }));
-  get<roles::Done>(patient(), roles::Discard{get<roles::MailList>(patient(), roles::Collect{}).envelopes.items.back().number});
-  ASSERT_EQ(told(), 0U);
-  get<roles::Done>(patient(), roles::TellAgain{});
-  restart();
-  ASSERT_TRUE(until([&] { return told() == 3; }));
-  EXPECT_EQ(letters_of<roles::RecordNotice>()[2].place, (RecordPlace{1, 3}));
-}
-
-TEST_F(record_server, who_asks_again_and_again_is_told_once) {
-  others_ = {{Role::hospital, {"nowhere"}, 1}};
-  restart();
-  write_records(3);
-  for (int i = 0; i < 4; ++i) get<roles::Done>(patient(), roles::TellAgain{});
-  EXPECT_EQ(refusal(patient(), roles::TellAgain{}), name_of(Reject::hospital_busy));  // until tomorrow
-  EXPECT_EQ(get<roles::RecordStatus>(hospital().identity(), roles::AskRecordStatus{}).letters, 3U);
-  stop();
-  EXPECT_EQ(tables_of([](const roles::WriteSet& step) {
-              int all = 0;
-              step.for_each_under(roles::notices, {}, [&](std::uint64_t /*number*/, const roles::Notice& /*one*/) { return ++all > 0; });
-              return all;
-            }),
-            3);
-}
-
 TEST_F(record_server, mail_is_kept_for_patients_and_registered_doctors) {
   const auto letter_to = [&](const SupWorld::Member& to) {
     const roles::Party party{to.keys.signing.verification_key(), to.sealing.public_key, to.hospital};

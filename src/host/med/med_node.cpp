@@ -110,7 +110,6 @@ void MedNode::start(Transport& transport) {
 }
 
 bool MedNode::is_joining() const { return upkeep_->is_joining(); }
-bool MedNode::are_all_current() const { return upkeep_->are_all_current(); }
 
 void MedNode::restart() {
   flush();
@@ -209,9 +208,7 @@ void MedNode::on_trouble(const std::string& what) { std::clog << what << '\n'; }
 
 void MedNode::on_frame(PeerId from, Bytes frame) {
   const auto channel = static_cast<Channel>(frame.front());
-  if (is_peer(from) && frame == *MedUpkeep::greeting()) {
-    upkeep_->greeted(from);
-  } else if (channel == Channel::relay && is_peer(from)) {
+  if (channel == Channel::relay && is_peer(from)) {
     upkeep_->receive(from, ByteView(frame).subspan(1));
   } else if (channel == Channel::consensus && is_peer(from)) {
     receive(from, std::move(frame));

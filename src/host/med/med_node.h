@@ -114,9 +114,8 @@ class MedNode final : public TransportEvents {
   // Returns the configured peers, in the order of their PeerIds.
   [[nodiscard]] const std::vector<Identity>& peers() const { return peers_; }
 
-  // Return what MedUpkeep's functions of these names return.
+  // Returns what MedUpkeep's function of this name returns.
   [[nodiscard]] bool is_joining() const;
-  [[nodiscard]] bool are_all_current() const;
   // Starts the state machine again from the store. REQUIRES: a state sync has written its last batch, and is_joining() still holds.
   void restart();
 

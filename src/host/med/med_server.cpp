@@ -135,7 +135,7 @@ void MedServer::start(Transport& transport) {
 void MedServer::mine() {
   if (!miner_ || node_->is_joining()) return;
   med::Candidate candidate = node_->candidate(mining_->miner);
-  if (node_->are_all_current()) candidate.header.nonce = med::first_signal_nonce;
+  candidate.header.nonce = med::first_signal_nonce;
   miner_->work_on(std::move(candidate));
 }
 

@@ -194,20 +194,9 @@ TEST_F(med_server, an_anchor_binds) {
   EXPECT_TRUE(run_until([&] { return height(2) > before && agree(); }));
 }
 
-TEST_F(med_server, miners_do_not_signal_while_a_peer_is_of_an_earlier_release) {
-  struct Silent : TransportEvents {
-    void on_up(PeerId /*peer*/, const Caller& /*who*/) override {}
-    void on_frame(PeerId /*from*/, Bytes frame) override { EXPECT_EQ(static_cast<Channel>(frame.front()), Channel::consensus); }
-    void on_down(PeerId /*peer*/) override {}
-    void on_trouble(const std::string& /*what*/) override {}
-  } silent;
+TEST_F(med_server, miners_signal_also_while_a_peer_is_down) {
   nodes_[2].reset();
-  auto earlier = network_.join(identity(2), {identity(0), identity(1)}, {}, MedServer::limits(), silent);
-  ASSERT_TRUE(run_until([&] { return height(0) >= 13; }));
-  EXPECT_EQ(chain(0).best().signals, 0);
-  earlier.reset();
-  start(2);
-  EXPECT_TRUE(run_until([&] { return chain(2).best().signals > 0; }));
+  EXPECT_TRUE(run_until([&] { return chain(0).best().signals > 0; }));
 }
 
 TEST_F(med_server, only_a_node_that_prunes_fetches_a_state_because_it_is_far_behind) {

@@ -17,24 +17,17 @@ MedUpkeep::MedUpkeep(boost::asio::io_context& loop, MedNode& node, store::Store&
       pruning_(must_read(pruning_of(store))),
       least_(pruning_.joining) {}
 
-const Frame& MedUpkeep::greeting() {
-  static const Frame frame = frame_of(Channel::consensus, med::Message(med::NotHere{sha256(as_bytes("caduceus-med/3"))}));
-  return frame;
-}
-
 void MedUpkeep::connected(PeerId peer) {
-  peers_[peer] = {true, false, std::nullopt};
-  node_.send(peer, greeting());
-}
-
-void MedUpkeep::greeted(PeerId peer) {
-  if (!std::exchange(peers_[peer].has_greeted, true)) send(peer, told_);
+  // Nodes of 0.4.0 wait for this greeting. It is about a block that nobody has, so it has no other effect.
+  static const Frame greeting = frame_of(Channel::consensus, med::Message(med::NotHere{sha256(as_bytes("caduceus-med/3"))}));
+  peers_[peer] = {true, std::nullopt};
+  node_.send(peer, greeting);
+  send(peer, told_);
 }
 
 void MedUpkeep::receive(PeerId peer, ByteView message) {
   auto decoded = decode<MedUpkeepMessage>(message);
   if (!decoded) return node_.ban(peer, std::string(explain(decoded.error())));
-  greeted(peer);
   if (const auto* theirs = std::get_if<MedPeerStatus>(&*decoded)) peers_[peer].status = *theirs;
   if (const auto* asked = std::get_if<AskMedChunk>(&*decoded)) give(peer, *asked);
   if (auto* chunk = std::get_if<MedChunk>(&*decoded); chunk != nullptr && peer == source_) take(std::move(*chunk));
@@ -43,10 +36,10 @@ void MedUpkeep::receive(PeerId peer, ByteView message) {
 void MedUpkeep::tick() {
   timer_.after(std::chrono::seconds(1), [this] { tick(); });
   ++now_;
-  if (const MedPeerStatus own = status(); own != told_ || now_ % patience == 0) {
+  if (const MedPeerStatus own{pruning_.highest}; own != told_ || now_ % patience == 0) {
     told_ = own;
     for (const auto& [peer, state] : peers_) {
-      if (state.is_connected && state.has_greeted) send(peer, own);
+      if (state.is_connected) send(peer, own);
     }
   }
   std::erase_if(givings_, [&](const auto& one) {
@@ -67,14 +60,6 @@ bool MedUpkeep::all_peers(const std::function<bool(const PeerState&)>& matches) 
     if (counts && !matches(state)) return false;
   }
   return !peers_.empty();
-}
-
-bool MedUpkeep::are_all_current() const {
-  return all_peers([](const PeerState& peer) { return peer.status && peer.status->has_current_peers; });
-}
-
-MedPeerStatus MedUpkeep::status() const {
-  return {pruning_.highest, all_peers([](const PeerState& peer) { return peer.has_greeted; })};
 }
 
 void MedUpkeep::prune() {
@@ -117,7 +102,7 @@ void MedUpkeep::give(PeerId peer, const AskMedChunk& asked) {
     const MedUpkeepMessage chunk = MedChunk{asked, {std::move(bytes).value_or(Bytes())}};
     return [this, peer, frame = frame_of(Channel::relay, chunk)] {
       givings_.at(peer).answer = frame;
-      if (peers_[peer].is_connected && peers_[peer].has_greeted) node_.send(peer, frame);
+      if (peers_[peer].is_connected) node_.send(peer, frame);
     };
   });
 }
@@ -151,7 +136,7 @@ bool MedUpkeep::needs_state() {
 }
 
 void MedUpkeep::ask_for_state() {
-  const auto can_give = [](const auto& one) { return one.second.is_connected && one.second.has_greeted; };
+  const auto can_give = [](const auto& one) { return one.second.is_connected; };
   if (taking_ && now_ < taking_->since + patience && now_ < taking_->began + patience + taking_->asked.number * pace_) {
     if ((now_ - taking_->since) % ask_again == 0 && can_give(*peers_.find(source_))) send(source_, taking_->asked);
     return;

@@ -9,7 +9,7 @@ namespace caduceus {
 
 struct MedPeerStatus {
   Height pruned;  // the sender has all bodies above this block
-  bool has_current_peers = false;  // all the sender's peers have greeted it
+  bool has_current_peers = true;  // miners of 0.4.0 signal for the extended index only if all their peers say so
   static auto fields(auto& self, auto visit) { return visit(self.pruned, self.has_current_peers); }
   friend bool operator==(const MedPeerStatus&, const MedPeerStatus&) = default;
 };
@@ -32,19 +32,13 @@ class MedUpkeep {
   // `kept` is how many final blocks stay whole. REQUIRES: all that is referred to outlives this object.
   MedUpkeep(boost::asio::io_context& loop, MedNode& node, store::Store& store, DiskWriter& disk, std::optional<std::uint64_t> kept);
 
-  // Returns the frame by which a node shows that it takes a MedUpkeepMessage. Earlier releases ignore it.
-  [[nodiscard]] static const Frame& greeting();
-
   void start() { tick(); }
   void connected(PeerId peer);
-  void greeted(PeerId peer);
   void disconnected(PeerId peer) { peers_[peer].is_connected = false; }
   void receive(PeerId peer, ByteView message);
 
   // Returns true during a state sync, when the node takes no blocks and writes nothing.
   [[nodiscard]] bool is_joining() const { return least_.has_value(); }
-  // Returns true if all peers, and all their peers, know the extended index.
-  [[nodiscard]] bool are_all_current() const;
 
  private:
   // Times are counted in ticks of one second.
@@ -52,7 +46,6 @@ class MedUpkeep {
 
   struct PeerState {
     bool is_connected = false;
-    bool has_greeted = false;  // on its latest connection
     std::optional<MedPeerStatus> status;
   };
   struct Giving {
@@ -74,7 +67,6 @@ class MedUpkeep {
   [[nodiscard]] bool all_peers(const std::function<bool(const PeerState&)>& matches) const;
   // Returns true if so many connected peers have pruned this block that one of them is honest.
   [[nodiscard]] bool enough_have_pruned(Height block) const;
-  [[nodiscard]] MedPeerStatus status() const;
   void prune();
   void give(PeerId peer, const AskMedChunk& asked);
   [[nodiscard]] bool needs_state();

@@ -150,7 +150,6 @@ struct Client::State {
   }
 
   Result<void> connect(bool is_door, std::chrono::milliseconds timeout);
-  Result<void> connect(const addrinfo* found, Purpose purpose, Clock::time_point deadline);
   Result<void> check_server(const ExpectedServer& expected);
 };
 
@@ -164,23 +163,7 @@ Result<void> Client::State::connect(bool is_door, std::chrono::milliseconds time
   if (error != 0) return cannot(::gai_strerror(error));
   const AddressList list(found);
   const auto deadline = Clock::now() + timeout;
-  if (is_door) return connect(found, Purpose::door, deadline);
-  auto newest = connect(found, Purpose::client, deadline);
-  if (newest || !session || !session->is_purpose_refused()) return newest;
-  // The program there is of release 0.1.0. It may close the next connections unread, if they are less than 50 ms apart
-  // (callers.h).
-  constexpr std::chrono::milliseconds pause{60};
-  while (true) {
-    const auto older = connect(found, Purpose::client_1, deadline);
-    const bool was_cut = !older && session && !session->is_established() && !session->is_their_fault();
-    if (!was_cut || Clock::now() + pause > deadline) return older;
-    std::this_thread::sleep_for(pause);
-  }
-}
-
-Result<void> Client::State::connect(const addrinfo* found, Purpose purpose, Clock::time_point deadline) {
   int untried = 0;
-  session.reset();
   for (const addrinfo* one = found; one != nullptr; one = one->ai_next) ++untried;
   std::string why;
   // An endpoint that does not answer leaves the later ones their share of the time.
@@ -190,7 +173,7 @@ Result<void> Client::State::connect(const addrinfo* found, Purpose purpose, Cloc
     if (why.empty()) break;
   }
   if (!why.empty()) return cannot("{0}; is it running, and is this its address?", {Failure(why)});
-  session = std::make_unique<TlsSession>(*context, socket.get(), TlsSession::Side::connects, purpose);
+  session = std::make_unique<TlsSession>(*context, socket.get(), TlsSession::Side::connects, is_door ? Purpose::door : Purpose::client);
   TRY(const bool done, drive(deadline, [this] { return session->handshake(); }));
   if (!done) return cannot("no answer in time");
   server = session->certificate();
@@ -311,16 +294,7 @@ void Client::call_each(std::span<Call> calls, std::chrono::milliseconds timeout)
   }
 }
 
-unsigned Client::protocol() const {
-  if (state_->session->purpose() != Purpose::client) return 1;
-  return state_->session->server_version().empty() ? unnamed_protocol : std::max(3U, state_->session->server_protocol());
-}
-
-std::string Client::server_version() const {
-  const std::string& named = state_->session->server_version();
-  if (!named.empty()) return named;
-  return protocol() == 1 ? "0.1.0+799fa5b" : "0.1.0+4e68490";
-}
+std::string Client::server_version() const { return state_->session->server_version(); }
 
 Client::Traffic Client::traffic() const { return {state_->session->bytes_sent(), state_->session->bytes_received()}; }
 

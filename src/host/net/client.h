@@ -30,7 +30,7 @@ struct ClientOptions {
 class Client {
  public:
   // Connects. The time counts from when the look-up of the address has ended. Failure: nobody is there; it is not who
-  // was expected; a certificate was refused. The message says which address, and what to do.
+  // was expected; a certificate was refused; the server is too old. The message says which address, and what to do.
   [[nodiscard]] static Result<Client> connect(const ClientOptions& options, std::chrono::milliseconds timeout);
   // Begins connect() on another thread, and returns what waits for it, once. Dropping that abandons the attempt. An attempt
   // that has failed or grown old before anybody waits is made again. A browser sends it with its next handshakes.
@@ -55,12 +55,7 @@ class Client {
   // Does call() on all connections at once. Calls on the same one get its answers in the order of their arrival.
   static void call_each(std::span<Call> calls, std::chrono::milliseconds timeout);
 
-  // Returns 1 if the server is of release 0.1.0, and knows no newer messages; 3 or more if the handshake has shown it to
-  // speak that protocol; and else unnamed_protocol, which is all that a browser's handshake shows.
-  [[nodiscard]] unsigned protocol() const;
-  static constexpr unsigned unnamed_protocol = 2;
-  // Returns the version that the server says it runs, as full_version() writes it. The two releases that name none are
-  // told apart by their protocol.
+  // Returns the version that the server says it runs, as full_version() writes it.
   [[nodiscard]] std::string server_version() const;
 
   // Traffic is what went over the network so far, with TLS and its handshake.

@@ -56,7 +56,6 @@ TEST_F(client, learns_the_version_of_the_server) {
   const auto connected = run([&] { return Client::connect(with, 30s); });
   ASSERT_TRUE(connected) << connected.error().message;
   EXPECT_EQ(connected->server_version(), full_version());
-  EXPECT_EQ(connected->protocol(), 4U);
 }
 
 TEST_F(client, a_connection_made_ahead_is_checked_and_outlives_its_attempt) {

@@ -21,7 +21,6 @@ struct End {
   FrameQueue queue;
   std::weak_ptr<End> other{};  // set while it is connected
   bool paused = false;
-  unsigned protocol = 1;  // of the newest connection
   std::deque<Bytes> received{};  // frames for a client
   std::uint64_t frames = 0, answers = 0;  // frames that came from there, and were sent there
   Place::Clock::time_point heard{};       // counts what came from anybody, in place of time
@@ -35,11 +34,9 @@ EndPtr other_end(const EndPtr& end) { return end->other.lock(); }
 
 struct LoopbackNetwork::State {
   std::map<Identity, Node*> nodes;
-  std::map<Identity, unsigned> protocols;  // programs that do not speak the newest protocol
   std::deque<std::function<bool()>> due;  // each makes a callback, or finds that it is not due any more
   std::chrono::milliseconds now{0};
 
-  [[nodiscard]] unsigned protocol(const Identity& node) const { return protocols.contains(node) ? protocols.at(node) : 2; }
   void frames_due(const EndPtr& from);
   void connect(const EndPtr& a, const EndPtr& b);
   void disconnect(const EndPtr& end);
@@ -92,9 +89,6 @@ class Node final : public Transport {
       const auto theirs = std::ranges::find_if(
           peer.ends_, [&](const auto& entry) { return peer.is_configured(entry.first) && entry.second->who == Caller(self_); });
       if (theirs == peer.ends_.end() || peer.banned(self_)) continue;
-      const unsigned protocol = std::min(state_->protocol(self_), state_->protocol(*identity));
-      agree(protocol, end);
-      peer.agree(protocol, theirs->second);
       state_->connect(end, theirs->second);
     }
   }
@@ -138,9 +132,9 @@ class Node final : public Transport {
     ++end->answers;
     state_->frames_due(end);
   }
-  [[nodiscard]] unsigned protocol(PeerId peer) const override {
-    const auto end = ends_.find(peer);
-    return end != ends_.end() && other_end(end->second) ? end->second->protocol : 1;
+  [[nodiscard]] bool is_connected(PeerId peer) override {
+    const EndPtr end = find(peer);
+    return end && other_end(end);
   }
   void pause(PeerId peer) override {
     if (const EndPtr end = find(peer)) end->paused = other_end(end) != nullptr;
@@ -177,10 +171,6 @@ class Node final : public Transport {
   [[nodiscard]] bool banned(const Caller& who) const {
     const auto ban = bans_.find(who);
     return ban != bans_.end() && state_->now < ban->second;
-  }
-  void agree(unsigned protocol, const EndPtr& end) const {
-    if (protocol < end->protocol) end->queue = FrameQueue(limits_.peer_queue);
-    end->protocol = protocol;
   }
   static std::string name(const Caller& who) { return who ? certificate_name(*who) : ""; }
   static Place place_of(const EndPtr& client) {
@@ -294,11 +284,6 @@ std::unique_ptr<LoopbackClient> LoopbackNetwork::connect(const Identity& node, c
   const EndPtr theirs = there == state_->nodes.end() ? nullptr : there->second->accept(as);
   if (theirs) state_->connect(theirs, end);
   return std::make_unique<ClientOfNode>(state_, end);
-}
-
-void LoopbackNetwork::set_protocol(const Identity& node, unsigned protocol) {
-  CHECK(!state_->nodes.contains(node));
-  state_->protocols[node] = protocol;
 }
 
 bool LoopbackNetwork::step() {

@@ -30,9 +30,6 @@ class LoopbackNetwork {
   std::unique_ptr<Transport> join(const Identity& self, const std::vector<Identity>& peers, Admits admits, const TransportLimits& limits,
                                   TransportEvents& events);
   std::unique_ptr<LoopbackClient> connect(const Identity& node, const Caller& as);
-  // Says that the next node with this identity is a program that understands messages up to this form. It is 2 unless
-  // this is called. REQUIRES: the identity is not on the network.
-  void set_protocol(const Identity& node, unsigned protocol);
 
   // Makes one callback of a node, or brings one frame to a client. Returns false if none is due.
   bool step();

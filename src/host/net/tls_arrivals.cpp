@@ -184,6 +184,7 @@ Result<PeerId> TlsSwitchboard::place(TlsConnection& connection, const Caller& wh
   const auto purpose = connection.session().purpose();
   if (!purpose) return failure("it did not state the purpose of the connection");
   if (dialled == nullptr && *purpose >= Purpose::client) return place_client(connection, who);
+  if (connection.session().is_outdated()) return failure(ban_name(who, connection.remote()) + ": " + TlsSession::outdated_reason);
   TRY(const PeerId id, place_peer(connection, who));
   // Only the other side dials, one connection at a time: the connection that we have is dead, unnoticed.
   ConfiguredPeer& peer = *configured(id);
@@ -193,9 +194,6 @@ Result<PeerId> TlsSwitchboard::place(TlsConnection& connection, const Caller& wh
   }
   if (peer.dialler) peer.dialler->drop();
   peer.trouble.clear();
-  const unsigned protocol = *purpose == Purpose::peer ? 2 : 1;
-  if (protocol < peer.protocol) peer.queue = FrameQueue(options_.limits.peer_queue);
-  peer.protocol = protocol;
   connection.open(id, options_.limits.peer_frame, peer.queue);
   return id;
 }

@@ -228,20 +228,7 @@ Dialler::Dialler(boost::asio::io_context& loop, Address address, const TlsContex
 void Dialler::dial(std::shared_ptr<TlsConnection> fresh) {
   connection_ = std::move(fresh);
   if (!is_number_ && !looks_up_) look_up();
-  if (!endpoints_.empty()) connection_->connect(endpoints_, context_, asks_for_);
-}
-
-// A program of release 0.1.0 counts each refusal against our address, and closes most connections from an address with
-// several of them unread (callers.h). So a connection that was cut in its handshake does not change what is asked for:
-// otherwise the older purpose might never have its turn. After anything else there may be another program, and it is
-// asked for the newest purpose.
-bool Dialler::drop() {
-  const TlsSession* const session = connection_->has_session() ? &connection_->session() : nullptr;
-  const bool was_cut = session != nullptr && !session->is_established() && !session->is_their_fault();
-  is_soon_ = session != nullptr && session->is_purpose_refused() && asks_for_ == Purpose::peer;
-  if (!was_cut) asks_for_ = is_soon_ ? Purpose::peer_1 : purpose_;
-  connection_ = nullptr;
-  return is_soon_;
+  if (!endpoints_.empty()) connection_->connect(endpoints_, context_, purpose_);
 }
 
 void Dialler::look_up() {
@@ -255,12 +242,12 @@ void Dialler::look_up() {
                             if (!found.empty()) self->endpoints_ = found;
                             if (!is_waited_for) return;
                             if (found.empty()) return self->connection_->fail(error.message());
-                            self->connection_->connect(found, self->context_, self->asks_for_);
+                            self->connection_->connect(found, self->context_, self->purpose_);
                           });
 }
 
 void Dialler::wait(std::function<void()> then) {
-  const auto delay = is_soon_ ? backoff_.first() : backoff_.next(random_);
+  const auto delay = backoff_.next(random_);
   timer_.expires_at(std::max(Clock::now() + delay, not_before_));
   timer_.async_wait([weak = weak_from_this(), then = std::move(then)](const Error& error) {
     const auto self = weak.lock();

@@ -117,7 +117,6 @@ class Backoff {
     return whole / 2 + whole * byte / 510;
   }
   void reset() { next_ = first_; }
-  [[nodiscard]] Duration first() const { return first_; }
 
  private:
   Duration first_;
@@ -138,9 +137,7 @@ class Dialler : public std::enable_shared_from_this<Dialler> {
   void dial(std::shared_ptr<TlsConnection> fresh);
   // Returns what dial() was given. drop() forgets it, after it failed or is established.
   [[nodiscard]] const std::shared_ptr<TlsConnection>& connection() const { return connection_; }
-  // Forgets the connection. Returns true if the program there is of release 0.1.0, and refused Purpose::peer. The next
-  // try asks for peer_1, and wait() does not wait longer for it than for a first one.
-  bool drop();
+  void drop() { connection_ = nullptr; }
 
   // Calls `then` when it is time for the next try.
   void wait(std::function<void()> then);
@@ -160,8 +157,6 @@ class Dialler : public std::enable_shared_from_this<Dialler> {
   boost::asio::ip::tcp::resolver::results_type endpoints_;  // from the last look-up that found any
   const TlsContext& context_;
   const Purpose purpose_;
-  Purpose asks_for_ = purpose_;  // purpose_, or peer_1 in its place
-  bool is_soon_ = false;  // the next try comes soon
   Backoff backoff_;
   Rng& random_;
   std::shared_ptr<TlsConnection> connection_;

@@ -18,9 +18,8 @@ namespace caduceus {
 namespace {
 
 // These are the purposes' names as ALPN has them, each with its length before it.
-constexpr std::array<std::string_view, 5> alpn_names{
+constexpr std::array<std::string_view, 4> alpn_names{
     "\x0f" "caduceus-peer/2",
-    "\x0f" "caduceus-peer/1",
     "\x11" "caduceus-client/2",
     "\x11" "caduceus-client/1",
     "\x0f" "caduceus-door/1"};
@@ -28,7 +27,7 @@ constexpr std::size_t read_at_once = 64 << 10;
 // A TLS extension from the range for private use. It is empty in the ClientHello, and the answer holds the server's version.
 constexpr unsigned version_extension = 0xffca;
 constexpr std::size_t longest_version = 64;
-// Another one, of one byte: the newest protocol that its sender speaks. It spares a client the round trip of a probe.
+// Another one, of one byte: the newest protocol that its sender speaks. Only releases before 0.3.0 lack it.
 constexpr unsigned protocol_extension = 0xffcb;
 
 TlsSession* session_of(BIO* bio) { return static_cast<TlsSession*>(BIO_get_data(bio)); }
@@ -97,9 +96,9 @@ int add_protocol(SSL* /*session*/, unsigned /*type*/, unsigned /*message*/, cons
   return 1;
 }
 
-int take_protocol(SSL* session, unsigned /*type*/, unsigned /*message*/, const unsigned char* in, std::size_t in_size,
+int take_protocol(SSL* session, unsigned /*type*/, unsigned /*message*/, const unsigned char* /*in*/, std::size_t /*in_size*/,
                   X509* /*certificate*/, std::size_t /*chain_index*/, int* /*alert*/, void* /*unused*/) {
-  if (SSL_is_server(session) == 0 && in_size > 0) session_of(SSL_get_rbio(session))->set_server_protocol(*in);
+  session_of(SSL_get_rbio(session))->note_protocol();
   return 1;
 }
 
@@ -254,9 +253,9 @@ TlsSession::Outcome TlsSession::outcome(int result) {
     return Outcome::ended;
   }
   their_fault_ = true;
-  purpose_refused_ = ERR_GET_REASON(reason) == SSL_R_TLSV1_ALERT_NO_APPLICATION_PROTOCOL;
   const long verified = SSL_get_verify_result(session_.get());
   why_ = openssl::take_error();
+  if (ERR_GET_REASON(reason) == SSL_R_TLSV1_ALERT_NO_APPLICATION_PROTOCOL) why_ = outdated_reason;
   if (verified != X509_V_OK) why_ = std::string("its certificate: ") + X509_verify_cert_error_string(verified);
   if (refused_) why_ = "its certificate: " + std::string(explain(*refused_));
   return Outcome::broken;
@@ -265,7 +264,12 @@ TlsSession::Outcome TlsSession::outcome(int result) {
 TlsSession::Outcome TlsSession::handshake() {
   ERR_clear_error();
   const Outcome reached = outcome(SSL_do_handshake(session_.get()));
-  if (reached == Outcome::done) count_tls_connection(session_.get());
+  if (reached != Outcome::done) return reached;
+  if (SSL_is_server(session_.get()) == 0 && is_outdated()) {
+    why_ = outdated_reason;
+    return Outcome::broken;
+  }
+  count_tls_connection(session_.get());
   return reached;
 }
 

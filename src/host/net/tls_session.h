@@ -14,10 +14,9 @@
 
 namespace caduceus {
 
-// Purpose says what a connection is for. Both ends must mean the same, and the handshake agrees on it (ALPN). peer_1
-// and client_1 are for when one of the two programs is of release 0.1.0, and knows no newer messages. A door
-// is a hospital that passes browsers' frames on.
-enum class Purpose : std::uint8_t { peer, peer_1, client, client_1, door };
+// Purpose says what a connection is for. Both ends must mean the same, and the handshake agrees on it (ALPN). client_1 means the same as
+// client, and is what `caduceus light` of release 0.4.0 asks for. A door is a hospital that passes browsers' frames on.
+enum class Purpose : std::uint8_t { peer, client, client_1, door };
 
 // TlsContext has key, certificate and trust, ready for many sessions.
 class TlsContext {
@@ -69,10 +68,12 @@ class TlsSession {
   // These calls are for after the handshake.
   [[nodiscard]] Bytes certificate() const;  // the other side's; empty if it has none
   [[nodiscard]] std::optional<Purpose> purpose() const;
-  // Returns the version that the accepting side named: untrusted text, and empty from a release before 0.2.0.
+  // Returns the version that the accepting side named: untrusted text.
   [[nodiscard]] const std::string& server_version() const { return server_version_; }
-  // Returns the protocol that it named, or 0 if it has none above 3.
-  [[nodiscard]] unsigned server_protocol() const { return server_protocol_; }
+  // Returns true if the other side is too old to work with, because it names no protocol. Such a server fails the handshake. Such a client
+  // passes it, so that it can be told why it is refused.
+  [[nodiscard]] bool is_outdated() const { return !names_protocol_; }
+  static constexpr const char* outdated_reason = "it runs a release that is too old, and must be upgraded to 0.4.0 or later";
 
   // Return how many bytes of TLS went over the network, with the handshake.
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
@@ -83,8 +84,6 @@ class TlsSession {
   [[nodiscard]] bool is_their_fault() const { return their_fault_; }
   // Returns true if the other side itself broke the session by endless messages of TLS, and nobody on the way did.
   [[nodiscard]] bool has_too_many_messages() const { return messages_ > most_messages; }
-  // Returns true if the other side, which accepts, does not know the purpose that it was asked for.
-  [[nodiscard]] bool is_purpose_refused() const { return purpose_refused_; }
   [[nodiscard]] bool is_established() const { return SSL_is_init_finished(session_.get()) == 1; }
 
   // OpenSSL calls these: for the socket, for each message of the handshake that came, and for the other side's certificate
@@ -92,7 +91,7 @@ class TlsSession {
   int receive(char* into, std::size_t size);
   void count_message() { ++messages_; }
   void set_server_version(std::string version) { server_version_ = std::move(version); }
-  void set_server_protocol(unsigned protocol) { server_protocol_ = protocol; }
+  void note_protocol() { names_protocol_ = true; }
   [[nodiscard]] bool judge(X509_STORE_CTX* shown);
   void append(ByteView bytes) { out_.insert(out_.end(), bytes.begin(), bytes.end()); }
 
@@ -115,9 +114,8 @@ class TlsSession {
   int socket_error_ = 0;
   std::string why_;
   std::string server_version_;
-  unsigned server_protocol_ = 0;
+  bool names_protocol_ = false;
   bool their_fault_ = false;
-  bool purpose_refused_ = false;
 };
 
 }  // namespace caduceus

@@ -57,7 +57,6 @@ struct ConfiguredPeer : Party {
   std::string address;
   std::shared_ptr<Dialler> dialler{};  // null if the peer dials us
   std::string trouble{};               // the trouble that was told already
-  unsigned protocol = 1;               // of the newest connection, as Transport::protocol() says
 };
 
 // The name by which bans know somebody, and logs.
@@ -92,7 +91,8 @@ class TlsSwitchboard final : public TlsTransport, public TlsConnection::Owner {
   void send(PeerId peer, Frame frame) override;
   void pause(PeerId peer) override;
   void resume(PeerId peer) override;
-  [[nodiscard]] unsigned protocol(PeerId peer) const override;
+  [[nodiscard]] bool is_connected(PeerId peer) override;
+  [[nodiscard]] bool is_outdated(PeerId peer) override;
   [[nodiscard]] std::string network_of(PeerId peer) override { return caduceus::network_of(find(peer)); }
   [[nodiscard]] std::optional<CallerKey> key_of(PeerId peer) override;
   void disconnect(PeerId peer) override;

@@ -31,7 +31,7 @@ ConfiguredPeer& TlsSwitchboard::configure(const PeerAddress& where) {
 
 std::shared_ptr<Dialler> TlsSwitchboard::make_dialler(const std::string& address) {
   const Backoff backoff(options_.times.redial_first, options_.times.redial_last);
-  const Purpose purpose = options_.is_client ? Purpose::client_1 : Purpose::peer;
+  const Purpose purpose = options_.is_client ? Purpose::client : Purpose::peer;
   return std::make_shared<Dialler>(loop_, *parse_address(address), context_, purpose, backoff, random_);
 }
 
@@ -57,10 +57,10 @@ bool TlsSwitchboard::add_peer(const Identity& who, const std::string& address) {
 }
 
 void TlsSwitchboard::dial_failed(ConfiguredPeer& peer, const std::string& why) {
-  const bool is_older = peer.dialler->drop();
+  peer.dialler->drop();
   peer.dialler->wait([this, &peer] { dial(peer); });
   // A peer that is down for days is one line in the log.
-  if (is_older || why == peer.trouble) return;
+  if (why == peer.trouble) return;
   peer.trouble = why;
   events_.on_trouble("cannot connect to " + ban_name(peer) + " at " + peer.address + ": " + why);
 }
@@ -170,11 +170,11 @@ void TlsSwitchboard::resume(PeerId peer) {
   if (const ConnectionPtr connection = connection_of(peer)) connection->resume();
 }
 
-unsigned TlsSwitchboard::protocol(PeerId peer) const {
-  if (const ConfiguredPeer* const known = configured(peer)) return known->connection ? known->protocol : 1;
-  const auto client = clients_.find(peer.value());
-  if (client == clients_.end() || !client->second.connection) return 1;
-  return client->second.connection->session().purpose() == Purpose::client ? 2 : 1;
+bool TlsSwitchboard::is_connected(PeerId peer) { return connection_of(peer) != nullptr; }
+
+bool TlsSwitchboard::is_outdated(PeerId peer) {
+  const ConnectionPtr connection = connection_of(peer);
+  return connection && connection->session().is_outdated();
 }
 
 std::optional<CallerKey> TlsSwitchboard::key_of(PeerId peer) {

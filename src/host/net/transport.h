@@ -62,8 +62,7 @@ class Transport {
   virtual ~Transport() = default;
 
   // Queues a frame. What is queued in one turn of the loop leaves together. While a configured peer is not connected,
-  // its queue waits; the queue is emptied when an older program comes back than was there before. For a client that is
-  // gone, nothing happens. REQUIRES: the frame has 1 to peer_frame bytes (CHECK).
+  // its queue waits. For a client that is gone, nothing happens. REQUIRES: the frame has 1 to peer_frame bytes (CHECK).
   virtual void send(PeerId peer, Frame frame) = 0;
 
   // Stops frames of this peer until resume(). Nothing more is read from the peer, so that it has to wait. A pause ends
@@ -71,10 +70,9 @@ class Transport {
   virtual void pause(PeerId peer) = 0;
   virtual void resume(PeerId peer) = 0;
 
-  // Returns the newest form of messages that this peer or client understands (docs/reference/formats.md, "Frames"): 2, or 1 for a
-  // program of release 0.1.0 before it. Returns 1 while the peer is not connected, since nobody knows which program
-  // comes back.
-  [[nodiscard]] virtual unsigned protocol(PeerId peer) const = 0;
+  [[nodiscard]] virtual bool is_connected(PeerId peer) = 0;
+  // Returns true for a client that is too old to be served (TlsSession::is_outdated()). A peer that is too old never connects.
+  [[nodiscard]] virtual bool is_outdated(PeerId /*peer*/) { return false; }
 
   // Returns the network that a client calls from (callers.h), for limits on who shows no certificate. Empty: the
   // client is gone, or there are no networks.

@@ -138,28 +138,28 @@ TYPED_TEST(transport, a_banned_peer_comes_back_when_the_ban_ends) {
 }
 
 // Notes what the transport says of a peer when it comes, which is when a node needs it.
-struct ProtocolRecorder : Recorder {
+struct ConnectionRecorder : Recorder {
   Transport* transport = nullptr;
-  std::vector<unsigned> protocols;
+  std::vector<bool> said;
 
   void on_up(PeerId peer, const Caller& who) override {
-    protocols.push_back(transport->protocol(peer));
+    said.push_back(transport->is_connected(peer));
     Recorder::on_up(peer, who);
   }
 };
 
-TYPED_TEST(transport, knows_which_messages_a_peer_understands_as_soon_as_it_is_there) {
+TYPED_TEST(transport, knows_that_a_peer_is_connected_as_soon_as_it_is_there) {
   this->second.reset();
-  ProtocolRecorder events;
+  ConnectionRecorder events;
   const auto third = this->world.join(hospital(0), {hospital(2)}, events);
   events.transport = third.get();
-  EXPECT_EQ(third->protocol(PeerId(1)), 1) << "it is not there yet";
+  EXPECT_FALSE(third->is_connected(PeerId(1))) << "it is not there yet";
   this->second = this->world.join(hospital(2), {hospital(0)}, this->second_events);
   ASSERT_TRUE(this->world.run_until([&] { return events.is_up(PeerId(1)); }));
-  EXPECT_EQ(events.protocols, std::vector<unsigned>{2});
+  EXPECT_EQ(events.said, std::vector{true});
   this->second.reset();
   ASSERT_TRUE(this->world.run_until([&] { return !events.is_up(PeerId(1)); }));
-  EXPECT_EQ(third->protocol(PeerId(1)), 1);
+  EXPECT_FALSE(third->is_connected(PeerId(1)));
 }
 
 TYPED_TEST(transport, nothing_is_called_back_after_stop) {
@@ -174,27 +174,6 @@ TYPED_TEST(transport, nothing_is_called_back_after_stop) {
   EXPECT_EQ(this->first_events.ups.size(), ups);
   this->first->send(PeerId(1), this->frame(5));
   this->first->stop();
-}
-
-TEST(loopback, a_member_may_be_an_older_program_until_it_comes_back_as_a_newer) {
-  test::LoopbackWorld world;
-  Recorder events, older_events;
-  const auto newer = world.join(hospital(1), {hospital(2)}, events);
-  for (const unsigned protocol : {1U, 2U}) {
-    world.network.set_protocol(hospital(2), protocol);
-    const auto older = world.join(hospital(2), {hospital(1)}, older_events);
-    ASSERT_TRUE(world.run_until([&] { return events.is_up(PeerId(1)); }));
-    EXPECT_EQ(newer->protocol(PeerId(1)), protocol);
-    EXPECT_EQ(older->protocol(PeerId(1)), protocol);
-  }
-  // What waits for the newer program does not go to the older one.
-  ASSERT_TRUE(world.run_until([&] { return !events.is_up(PeerId(1)); }));
-  newer->send(PeerId(1), std::make_shared<const Bytes>(1, Byte{1}));
-  world.network.set_protocol(hospital(2), 1);
-  const auto older = world.join(hospital(2), {hospital(1)}, older_events);
-  newer->send(PeerId(1), std::make_shared<const Bytes>(1, Byte{2}));
-  ASSERT_TRUE(world.run_until([&] { return !older_events.frames.empty(); }));
-  EXPECT_EQ(older_events.frames.front().second, Bytes{2});
 }
 
 struct LoopbackClients : test::LoopbackWorld {

@@ -34,7 +34,8 @@ class DoorSessions final : public TlsTransport, public TransportEvents {
   void send(PeerId peer, Frame frame) override;
   void pause(PeerId peer) override;
   void resume(PeerId peer) override;
-  [[nodiscard]] unsigned protocol(PeerId peer) const override { return is_session(peer) ? 2 : below_->protocol(peer); }
+  [[nodiscard]] bool is_connected(PeerId peer) override { return is_session(peer) ? browsers_.contains(peer) : below_->is_connected(peer); }
+  [[nodiscard]] bool is_outdated(PeerId peer) override { return !is_session(peer) && below_->is_outdated(peer); }
   [[nodiscard]] std::string network_of(PeerId peer) override;
   [[nodiscard]] std::optional<CallerKey> key_of(PeerId peer) override;
   void disconnect(PeerId peer) override;

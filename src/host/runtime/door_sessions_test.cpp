@@ -11,7 +11,7 @@ struct Wire final : TlsTransport {
   void send(PeerId /*peer*/, Frame frame) override { last = std::move(frame); }
   void pause(PeerId /*peer*/) override {}
   void resume(PeerId /*peer*/) override {}
-  [[nodiscard]] unsigned protocol(PeerId /*peer*/) const override { return 2; }
+  [[nodiscard]] bool is_connected(PeerId /*peer*/) override { return true; }
   void disconnect(PeerId /*peer*/) override { ADD_FAILURE() << "the door pays for a browser"; }
   void ban(PeerId peer, std::chrono::milliseconds /*duration*/) override { disconnect(peer); }
   void stop() override {}

@@ -14,7 +14,7 @@ class Pauses final : public Transport {
   void send(PeerId /*peer*/, Frame /*frame*/) override {}
   void pause(PeerId peer) override { paused.insert(peer); }
   void resume(PeerId peer) override { paused.erase(peer); }
-  [[nodiscard]] unsigned protocol(PeerId /*peer*/) const override { return 2; }
+  [[nodiscard]] bool is_connected(PeerId /*peer*/) override { return true; }
   void disconnect(PeerId /*peer*/) override {}
   void ban(PeerId /*peer*/, std::chrono::milliseconds /*duration*/) override {}
   void stop() override {}

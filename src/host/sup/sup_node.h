@@ -107,7 +107,7 @@ class SupNode final : public TransportEvents {
   void send(PeerId peer, Frame frame) { transport_->send(peer, std::move(frame)); }
   // Returns the peers that hear what goes to all: members, and other hospitals while they are connected.
   [[nodiscard]] std::vector<PeerId> followers() const;
-  [[nodiscard]] unsigned protocol(PeerId peer) const { return transport_->protocol(peer); }
+  [[nodiscard]] bool is_connected(PeerId peer) const { return transport_->is_connected(peer); }
   // Bans a peer that sent what no honest peer sends.
   void ban(PeerId peer, const std::string& why);
   // Bans a peer once the network has taken what it was answered in this turn.

@@ -174,7 +174,7 @@ void SupService::relay_early(const SupTransaction& transaction) {
   if (!is_idle || node_->now() < relays_early_ || !ledger_.try_out(transaction, NodeClock::wall())) return;
   const Frame frame = frame_of(Channel::early_relay, Relay{{transaction}});
   for (const PeerId peer : node_->followers()) {
-    if (node_->protocol(peer) < 2) continue;
+    if (!node_->is_connected(peer)) continue;
     node_->send(peer, frame);
     told_early_.push_back(peer);
   }

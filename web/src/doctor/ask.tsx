@@ -152,7 +152,6 @@ function PeriodAndAccess({ draft, change }: FieldsInput) {
       {!draft.colleague && (
         <Select
           label={say("hospitals")}
-          hint={say("hospitals_hint")}
           value={draft.hospital}
           options={[{ value: "", label: say("all_hospitals") }, ...hospitals.map((value) => ({ value, label: hospitalName(value) }))]}
           onValue={(hospital) => change({ hospital })}

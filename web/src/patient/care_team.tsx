@@ -1,16 +1,14 @@
 // Shares records with one hospital's clinical staff for some days.
 import { useState } from "preact/hooks";
-import type { GivenConsent, RecordProposal } from "../api_types.ts";
-import { formatDuration, formatList } from "../format.ts";
+import type { GivenConsent } from "../api_types.ts";
+import { formatDuration } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Choice, Loading, Notice, Page, Select, Troubles } from "../parts/index.ts";
+import { Choice, Loading, Page, Select, Troubles } from "../parts/index.ts";
 import { useHistoryState } from "../route.ts";
-import { tell as tellConsent } from "../words/consent.ts";
-import { say, tell } from "../words/following.ts";
+import { say } from "../words/following.ts";
 import { say as sayPatient } from "../words/patient.ts";
 import { ShareForm, useFollowing } from "./following.tsx";
 import { call, useReport } from "./operations.ts";
-import type { Chosen } from "./record_picker.tsx";
 import { useProposal, useSelection } from "./selection.tsx";
 import { GrantedPage } from "./sharing.tsx";
 
@@ -24,7 +22,7 @@ export function CareTeamPage({ hospital }: { hospital?: string }) {
   const { report, error } = useProposal(team ? { all: true, reader: team } : undefined);
   const owner = `${status?.identity} at ${team}`;
   const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => one.proposed);
-  const following = useFollowing({ owner, reader: team, mustFollow: true, isScoped: true, proposal: report, chosen });
+  const following = useFollowing({ owner, mustFollow: true, isScoped: true, proposal: report, chosen });
   const [granted, setGranted] = useState<GivenConsent>();
   const allow = async () => {
     const terms = { team, days: Number(days), purpose: sayPatient("usual_purpose") };
@@ -43,7 +41,6 @@ export function CareTeamPage({ hospital }: { hospital?: string }) {
             onValue={setTeam}
           />
           {report ? fields : team && !error && <Loading />}
-          {report && <OutOfReach of={report} chosen={chosen} />}
           {following.fields}
           <Choice
             label={sayPatient("until_when")}
@@ -57,18 +54,5 @@ export function CareTeamPage({ hospital }: { hospital?: string }) {
         </ShareForm>
       )}
     </Page>
-  );
-}
-
-// A hospital of an earlier release gives a team nothing, so the patient has to pass on what matters there.
-function OutOfReach({ of: { records, following }, chosen }: { of: RecordProposal; chosen: Chosen }) {
-  const lost = records.filter((one) => chosen.has(one.record) && !following.upgraded.includes(one.hospital));
-  if (lost.length === 0) return null;
-  const dangers = [...new Set(lost.flatMap((one) => one.dangers))];
-  return (
-    <Notice tone="warning">
-      <p>{tell("team_lacks", { hospitals: formatList([...new Set(lost.map((one) => hospitalName(one.hospital)))]) })}</p>
-      {dangers.length > 0 && <p>{tellConsent("dangers_left_out", { names: formatList(dangers) })}</p>}
-    </Notice>
   );
 }

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import type { GivenGrant, ProposedRecord, RecordProposal } from "../api_types.ts";
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Details, Tick, Troubles, useWork, WorkNews } from "../parts/index.ts";
+import { Details, Tick, useWork, WorkNews } from "../parts/index.ts";
 import { useHistoryState } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say as sayConsent } from "../words/consent.ts";
@@ -45,7 +45,6 @@ export function FollowingHints({ topics, hospitals }: { topics: readonly string[
 
 interface Input {
   owner: string; // as for useSelection
-  reader?: string; // unknown while it is in a file
   mustFollow?: boolean; // as a care team does
   isScoped?: boolean; // the proposal has topics of its own
   proposal?: RecordProposal;
@@ -56,17 +55,15 @@ const none: string[] = [];
 type Ticks = Record<string, boolean>; // those that the patient has changed
 
 // Holds which new records would be shared. `fields` lets the patient change that, and `hints` explains each way to share.
-export function useFollowing({ owner, reader, mustFollow = false, isScoped, proposal, chosen }: Input) {
+export function useFollowing({ owner, mustFollow = false, isScoped, proposal, chosen }: Input) {
   const [ticks, setTicks] = useHistoryState<Ticks>(`following for ${owner}`, {});
-  const options = proposal?.following ?? { topics: none, hospitals: none, upgraded: none, warnings: none };
-  const isUpgraded = (name: string) => options.upgraded.includes(name);
-  const isCapable = !reader || isUpgraded(reader);
-  const isOffered = mustFollow || (options.topics.length > 0 && isCapable);
+  const options = proposal?.following ?? { topics: none, hospitals: none };
+  const isOffered = mustFollow || options.topics.length > 0;
   const usual = proposal ? usualHospitals(proposal, chosen) : [];
   const topics = allTopics.filter((one) => ticks[one] ?? options.topics.includes(one));
   const hospitals = options.hospitals.filter((one) => ticks[`at ${one}`] ?? usual.includes(one));
-  const tick = (key: string, label: string, isTicked: boolean, hint?: string) => (
-    <Tick key={key} label={label} hint={hint} isTicked={isTicked} onTick={(is) => setTicks({ ...ticks, [key]: is })} />
+  const tick = (key: string, label: string, isTicked: boolean) => (
+    <Tick key={key} label={label} isTicked={isTicked} onTick={(is) => setTicks({ ...ticks, [key]: is })} />
   );
   // Returns this part of the input of `grant`, or throws.
   const input = (follows: boolean, uses?: number) => {
@@ -81,9 +78,7 @@ export function useFollowing({ owner, reader, mustFollow = false, isScoped, prop
       </fieldset>
       <fieldset>
         <legend>{say("hospitals")}</legend>
-        {options.hospitals.map((one) =>
-          tick(`at ${one}`, hospitalName(one), hospitals.includes(one), isUpgraded(one) ? "" : say("old_hospital")),
-        )}
+        {options.hospitals.map((one) => tick(`at ${one}`, hospitalName(one), hospitals.includes(one)))}
       </fieldset>
     </Details>
   );
@@ -91,12 +86,11 @@ export function useFollowing({ owner, reader, mustFollow = false, isScoped, prop
     <>
       {!mustFollow && (
         <p class="hint">
-          <strong>{say("without_new")}</strong> {say(isCapable ? "frozen" : "old_reader")}
+          <strong>{say("without_new")}</strong> {say("frozen")}
         </p>
       )}
       {isOffered && <FollowingHints topics={topics} hospitals={hospitals} />}
       {isOffered && <HiddenConditions of={proposal} chosen={chosen} topics={isScoped ? [] : topics.filter((one) => one !== "documents")} />}
-      <Troubles of={{ troubles: options.warnings }} />
     </>
   );
   return { isOffered, mustFollow, hasChosen: chosen.size > 0, input, fields, hints };

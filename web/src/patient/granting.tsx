@@ -96,7 +96,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const { chosen, input, fields, brief } = useSelection(question, records, (one) => one.proposed);
   const [wantsChoice, setWantsChoice] = useHistoryState("choosing", false);
   const isBrief = !wantsChoice && records.some((one) => (request.scope ? one.proposed : !isApart(one)));
-  const following = useFollowing({ owner: question, reader: request.doctor, isScoped: !!request.scope, proposal: report, chosen });
+  const following = useFollowing({ owner: question, isScoped: !!request.scope, proposal: report, chosen });
   const [terms, setTerms] = useHistoryState<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
@@ -195,7 +195,7 @@ export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: str
   const [purpose, setPurpose] = useState(say("usual_purpose"));
   const owner = status.report?.identity ?? "";
   const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => preselected.has(one.record));
-  const following = useFollowing({ owner, reader, proposal: report, chosen });
+  const following = useFollowing({ owner, proposal: report, chosen });
   const [terms, setTerms] = useState<Terms>({ hours: 168, uses: 3 });
   const [granted, setGranted] = useState<GivenConsent>();
 

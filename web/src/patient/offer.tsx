@@ -102,7 +102,7 @@ function NewTerms({ of: offer, onGranted }: { of: SharingOfferRow; onGranted: (c
   const follows = offer.topics.length > 0;
   const asBefore = follows && { topics: offer.topics, usual: hospitals, usual_if_chosen: hospitals };
   const proposal = report && { ...report, following: { ...report.following, ...asBefore } };
-  const following = useFollowing({ owner: offer.offer, reader, mustFollow: follows || !!team, isScoped: true, proposal, chosen });
+  const following = useFollowing({ owner: offer.offer, mustFollow: follows || !!team, isScoped: true, proposal, chosen });
   const { title, hint } = offerWords(offer);
   const trouble = error || grants.error || shared.error;
   const renew = async (isFollowing: boolean) => {

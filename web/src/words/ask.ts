@@ -45,9 +45,5 @@ export const { say, tell, table } = wordsOf({
   times: ["{n} {n|time|times}", "{n} 次"],
   hospitals: ["Hospitals", "医院范围"],
   all_hospitals: ["All of the patient's hospitals", "患者的所有医院"],
-  hospitals_hint: [
-    "Name one only if the patient's app is an older version. Then say in your message what you need.",
-    "仅当患者的应用版本较旧时才需指定医院，并请在留言中说明所需内容。",
-  ],
   send: ["Send request", "发送请求"],
 });

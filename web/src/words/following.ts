@@ -34,8 +34,6 @@ export const { say, tell, table } = wordsOf({
     "Choose at least one topic and one hospital under “Which new records?”.",
     "请在“共享哪些新病历？”中至少选择一个类别和一家医院。",
   ],
-  old_reader: ["Later records cannot be included until the reader's program is updated.", "对方的程序升级之前，无法共享今后的新病历。"],
-  old_hospital: ["Not possible until it updates its system", "该医院升级系统后才能实现"],
   only_new: ["Share only new records", "仅共享今后的新病历"],
   follows: ["New records from {hospitals} are added: {topics}.", "{hospitals}的以下新病历会自动加入：{topics}。"],
   does_not_follow: ["New records are not added.", "新病历不会自动加入。"],
@@ -57,10 +55,6 @@ export const { say, tell, table } = wordsOf({
   team_why: [
     "Every doctor, nurse and pharmacist of this hospital can read what you choose and your new records, not only those on your ward. You see the name of each one who does.",
     "该医院的所有医生、护士和药师都能查看您选择的病历及今后的新病历，不限于您所在的病区。每位查看者的姓名您都能看到。",
-  ],
-  team_lacks: [
-    "The team will not get your records at {hospitals}, whose system is older. Tell the staff, so that a doctor asks you for them.",
-    "{hospitals}的系统版本较旧，诊疗团队收不到您在该院的病历。请告知医护人员，由医生单独向您请求。",
   ],
   team_hospital: ["Which hospital?", "哪家医院？"],
 

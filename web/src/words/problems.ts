@@ -13,7 +13,6 @@ export const table = {
   files_step: ["Check the disk and its permissions, or ask whoever looks after this computer.", "请检查磁盘及其权限，或联系电脑管理员。"],
   in_use: ["another Caduceus program is using this account", "另一个 Caduceus 程序正在使用此账户"],
   in_use_step: ["Wait for it or close it, then try again.", "请等待其结束或将其关闭，然后重试。"],
-  outdated: ["{0} has older software, and must upgrade it to version 0.3.0 or later", "{0}的软件版本过旧，须升级到 0.3.0 或更新版本"],
   outdated_step: [
     "Tell that hospital's front desk, and ask for another way until then.",
     "请告知该医院服务台，并咨询升级前的其他办理方式。",

@@ -7,6 +7,11 @@
 
 namespace caduceus::roles::agent {
 
+struct ListedRecord {
+  IndexEntry entry;
+  bool is_fhir = false;
+};
+
 struct CaseRecord {
   IndexEntry entry{};
   std::optional<bool> is_fhir{};  // once its hospital has listed it

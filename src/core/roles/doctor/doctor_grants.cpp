@@ -99,6 +99,7 @@ Checked<void> greet(WriteSet& step, const DoctorSelf& self, const Card& card, Ti
     step.put(doctor_agreements, patient, *agreed);
   }
   if (agreed->state() == AgreementState::waiting) send_letter(step, self, card.party(), agreed->hello(), now, rng);
+  // Without this, a wallet of 0.4.0 gives list grants.
   send_letter(step, self, card.party(), TakesCatalogueGrants{}, now, rng);
   return {};
 }
@@ -143,19 +144,15 @@ Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Ca
   return question.id;
 }
 
-Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& card, const ScopedQuestion& request, const std::string& note,
-                          Time now, Rng& rng) {
+Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& card, const ScopedQuestion& request, Time now, Rng& rng) {
   if (!clinical_scope(request.scope).is_valid()) return reject(Reject::letter_kind);
   TRY_VOID(greet(step, self, card, now, rng));
-  send_letter(step, self, card.party(), request, now, rng);
-  GrantQuestion copy = request.question;
-  std::string& words = copy.words.value;
-  if (words.size() + note.size() < 1024) words += (words.empty() ? "" : "\n") + note;
-  step.put(announced_requests, send_letter(step, self, card.party(), copy, now, rng), {copy.id, card.relay});
+  const QuestionId& id = request.question.id;
+  step.put(announced_requests, send_letter(step, self, card.party(), request, now, rng), {id, card.relay});
   AskedScope scoped{request.scope, {}, 0};
   if (request.referrer) scoped.passed_by = request.referrer->doctor;
-  index_row(step, doctor_questions, copy.id, card.patient.identity);
-  step.put(doctor_questions, copy.id, AskedQuestion{card.patient.identity, request.question, now, AnswerState::waits, {}, {scoped}});
+  index_row(step, doctor_questions, id, card.patient.identity);
+  step.put(doctor_questions, id, AskedQuestion{card.patient.identity, request.question, now, AnswerState::waits, {}, {scoped}});
   return {};
 }
 

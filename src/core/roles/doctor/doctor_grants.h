@@ -140,10 +140,9 @@ inline constexpr Table<std::uint64_t, AnnouncedRequest> announced_requests{docto
 [[nodiscard]] Checked<QuestionId> ask_patient(WriteSet& step, const DoctorSelf& self, const Card& card, GrantQuestion question, Time now,
                                               Rng& rng);
 
-// Does the same for all hospitals, under the id that the request has. Older wallets get a copy for one hospital, with
-// `note` after its words if there is room. Errors: letter_kind (the scope is not valid), and as meet().
-[[nodiscard]] Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& card, const ScopedQuestion& request,
-                                        const std::string& note, Time now, Rng& rng);
+// Does the same for all hospitals, under the id that the request has. Errors: letter_kind (the scope is not valid), and as meet().
+[[nodiscard]] Checked<void> ask_for_all(WriteSet& step, const DoctorSelf& self, const Card& card, const ScopedQuestion& request, Time now,
+                                        Rng& rng);
 
 // Takes a letter that came. A refused letter changes nothing.
 // Errors: Reject::letter_kind (no patient writes such), agreement_unknown (from nobody whom the doctor wrote to),

@@ -35,8 +35,7 @@ Checked<void> receive_from_colleague(WriteSet& step, const DoctorSelf& self, con
   return {};
 }
 
-Checked<void> take_referral(WriteSet& step, const DoctorSelf& self, const Party& from, const Letter& letter, const std::string& note,
-                            Time now, Rng& rng) {
+Checked<void> take_referral(WriteSet& step, const DoctorSelf& self, const Party& from, const Letter& letter, Time now, Rng& rng) {
   const auto& [card, patient_name, request] = std::get<Referral>(letter.content);
   const Identity& patient = card.patient.identity;
   TRY_VOID(verify(self.ppub, from.key, letter));
@@ -45,7 +44,7 @@ Checked<void> take_referral(WriteSet& step, const DoctorSelf& self, const Party&
   const bool is_repeat = before && before->patient == patient && before->scoped.value && before->scoped.value->passed_by == letter.from;
   if (is_repeat) return {};
   if (before || request.question.id == QuestionId{}) return reject(Reject::request_unknown);
-  TRY_VOID(ask_for_all(step, self, step.get(doctor_patients, patient).value_or(card), request, note, now, rng));
+  TRY_VOID(ask_for_all(step, self, step.get(doctor_patients, patient).value_or(card), request, now, rng));
   if (!patient_name.value.empty() && !shown_name(step, patient)) step.put(patient_labels, patient, {{patient_name.value}, {}, false});
   send_letter(step, self, from, ReferralTaken{request.question.id}, now, rng);
   return {};

@@ -26,10 +26,10 @@ inline constexpr Table<Bytes32, Letter> unchecked_referrals{doctor_table::unchec
 // Keeps a Referral until it can be checked, or notes a ReferralTaken. Errors: letter_kind, request_unknown, and as verify().
 [[nodiscard]] Checked<void> receive_from_colleague(WriteSet& step, const DoctorSelf& self, const Letter& letter);
 
-// Asks the patient, once, and confirms that to the sender. `note` is as for ask_for_all().
+// Asks the patient, once, and confirms that to the sender.
 // REQUIRES: the letter has a Referral; SUP has `from`, and the key on the card.
 // Errors: request_unknown (the id is another request's), and as verify(), verify_referrer() and ask_for_all().
-[[nodiscard]] Checked<void> take_referral(WriteSet& step, const DoctorSelf& self, const Party& from, const Letter& letter,
-                                          const std::string& note, Time now, Rng& rng);
+[[nodiscard]] Checked<void> take_referral(WriteSet& step, const DoctorSelf& self, const Party& from, const Letter& letter, Time now,
+                                          Rng& rng);
 
 }  // namespace caduceus::roles

@@ -1,4 +1,4 @@
-// Makes the rows of record_catalogue.h from a hospital's answers about a right that has no catalogue (docs/protocol.md §17, "Programs
+// Makes the rows of record_catalogue.h from a hospital's answers about a right that has no catalogue (docs/protocol.md §17, "Rights
 // without the catalogue"). REQUIRES of each function: the answer is known to be that hospital's.
 #pragma once
 

@@ -92,19 +92,13 @@ TEST_F(HospitalTest, a_patient_whose_letters_were_lost_is_told_again) {
   const TransactionHash erased = *read().get(records_by_place, {patient.signing.identity, {1, 2}});
   step([&](WriteSet& writes) { record_erasure(writes, sign_erasure(ppub, hospital.signing, erased, now, "order", rng)); });
   ASSERT_EQ(all_notices().size(), 4U);
-  const auto ask = [&](std::vector<std::uint64_t> waiting) {
-    step([&](WriteSet& writes) { tell_again(writes, patient.signing.identity, waiting); });
-    std::vector<std::string> kinds;
-    for (const Notice& one : all_notices()) kinds.push_back(std::holds_alternative<NewRecord>(one.what) ? "record" : "erasure");
-    return kinds;
-  };
-  const std::vector<std::string> before{"record", "record", "record", "erasure"};
-  EXPECT_EQ(ask({0, 1, 2, 3}), before);  // all are on their way
   step([&](WriteSet& writes) {
     for (std::uint64_t number = 0; number < 4; ++number) writes.erase(notices, number);  // the relay has them
   });
-  EXPECT_EQ(ask({}), (std::vector<std::string>{"record", "erasure", "record"}));
-  EXPECT_EQ(ask({4, 6}), (std::vector<std::string>{"record", "erasure", "record", "erasure"}));
+  step([&](WriteSet& writes) { tell_again(writes, patient.signing.identity); });
+  std::vector<std::string> kinds;
+  for (const Notice& one : all_notices()) kinds.emplace_back(std::holds_alternative<NewRecord>(one.what) ? "record" : "erasure");
+  EXPECT_EQ(kinds, (std::vector<std::string>{"record", "erasure", "record"}));
 }
 
 // Both were checked while the other was on its way: turns are by patient, slots by doctor.

@@ -163,26 +163,6 @@ struct AskMarks {
 };
 using ReadMarks = List<Bytes32, most_records_at_once, 1>;
 
-// Lists what an emergency may read, for an agent without catalogues. The answer opens as a keyslot does, and holds an EmergencyList.
-struct AskEmergencyList {
-  SealedTo request;  // an AccessRequest: the EmergencyRequest of the opening, addressed to this hospital
-  Bytes32 proof{};   // list_proof()
-  static auto fields(auto& self, auto visit) { return visit(self.request, self.proof); }
-};
-struct ListedRecord {
-  IndexEntry entry;
-  bool is_fhir = false;
-  static auto fields(auto& self, auto visit) { return visit(self.entry, self.is_fhir); }
-};
-struct EmergencyList {
-  static constexpr std::size_t most = 4096;
-
-  List<ListedRecord, most> current;  // the best first
-  List<StatedStatus, most> ended;    // corrected or withdrawn
-  bool is_all = true;
-  static auto fields(auto& self, auto visit) { return visit(self.current, self.ended, self.is_all); }
-};
-
 // Returns the signed statuses of those of these records that the hospital has given to the caller.
 struct AskStatuses {
   Identity patient;

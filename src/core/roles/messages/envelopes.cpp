@@ -32,6 +32,17 @@ constexpr std::array<EnvelopeFormat, 12> envelope_formats{{
 // The envelope `feeds` is the request of this number in `intake`, whose requests travel in IntakeParts.
 constexpr Byte feeds_in_intake = 5;
 
+// The numbers of deleted requests. They are never used again, so that a program which still sends one is told to upgrade.
+constexpr std::array<std::pair<RequestEnvelope, Byte>, 5> deleted_requests{{{RequestEnvelope::none, 22},
+                                                                            {RequestEnvelope::none, 28},
+                                                                            {RequestEnvelope::none, 30},
+                                                                            {RequestEnvelope::none, 38},
+                                                                            {RequestEnvelope::intake, 3}}};
+
+constexpr Reject why_unknown(RequestEnvelope envelope, Byte number) {
+  return std::ranges::count(deleted_requests, std::pair(envelope, number)) > 0 ? Reject::program_outdated : Reject::unknown_value;
+}
+
 bool travels_in_parts(RequestEnvelope envelope) { return envelope == RequestEnvelope::intake || envelope == RequestEnvelope::feeds; }
 
 // REQUIRES: it is not `none`.
@@ -60,10 +71,11 @@ constexpr const EnvelopeFormat* find_format(Byte number) {
 }
 
 constexpr bool has_a_free_number(const RequestRow* row) {
+  if (why_unknown(row->envelope, row->number) == Reject::program_outdated) return false;
   if (row->envelope == RequestEnvelope::none && find_format(row->number) != nullptr) return false;
   return find_row(row->envelope, row->number) == row && (row->envelope != RequestEnvelope::intake || row->number != feeds_in_intake);
 }
-static_assert(std::ranges::all_of(request_rows, has_a_free_number), "Two requests in request_list.h have the same number.");
+static_assert(std::ranges::all_of(request_rows, has_a_free_number), "A request in request_list.h has a number that is taken.");
 
 bool is_still_indexing(const RecordResponse& response) {
   const auto* const answer = std::get_if<ConsoleAnswer>(&response);
@@ -112,7 +124,7 @@ Checked<void> RecordRequest::read_from(Reader& reader) {
   const EnvelopeFormat* const format = find_format(all.front());
   if (format == nullptr) {
     row_ = find_row(RequestEnvelope::none, all.front());
-    return row_ != nullptr ? Checked<void>() : reject(Reject::unknown_value);
+    return row_ != nullptr ? Checked<void>() : reject(why_unknown(RequestEnvelope::none, all.front()));
   }
   ByteView rest = all.subspan(1);
   TRY_VOID(take_outer_fields(format->envelope, rest));
@@ -127,7 +139,7 @@ Checked<RecordRequest> RecordRequest::from_parts(ByteView whole) {
   RecordRequest request;
   if (!whole.empty()) request.row_ = find_row(RequestEnvelope::intake, whole[0]);
   if (whole.size() > 1 && whole[0] == feeds_in_intake) request.row_ = find_row(RequestEnvelope::feeds, whole[1]);
-  if (request.row_ == nullptr) return reject(Reject::unknown_value);
+  if (request.row_ == nullptr) return reject(whole.empty() ? Reject::unknown_value : why_unknown(RequestEnvelope::intake, whole[0]));
   request.bytes_ = std::make_shared<SecretBytes>(whole);
   return request;
 }

@@ -22,7 +22,7 @@ class RecordRequest {
   template <IsRequest Request>
   RecordRequest(const Request& request) : RecordRequest(row_of<Request>, encode_secret(request).expose()) {}
 
-  // Returns the request that the bytes of all its IntakeParts make up. Errors: Reject::unknown_value.
+  // Returns the request that the bytes of all its IntakeParts make up. Errors: Reject::unknown_value, program_outdated.
   [[nodiscard]] static Checked<RecordRequest> from_parts(ByteView whole);
   // Returns what has to be sent, in order: this request, or its IntakeParts. Errors: Reject::too_long.
   [[nodiscard]] Checked<std::vector<RecordRequest>> parts(Rng& rng) const;
@@ -51,8 +51,7 @@ class RecordRequest {
   std::shared_ptr<const SecretBytes> bytes_;
 };
 
-// Returns a request that every release decodes: earlier ones refuse it, and later ones answer by ProtocolNumber. It works
-// through a public gateway, too, where no TLS handshake tells the release.
+// Returns the request that asks whether a hospital is up, and how far its replica of SUP has come. Its answer is a ProtocolNumber.
 [[nodiscard]] constexpr AskPart protocol_probe() { return {{}, UINT32_MAX, UINT32_MAX}; }
 [[nodiscard]] bool is_protocol_probe(const RecordRequest& request);
 
@@ -72,7 +71,8 @@ struct EncodedAnswer {
   static auto fields(auto& self, auto visit) { return visit(self.message); }
 };
 
-// The answers that have a number of their own. Any other is encoded, so a new request adds nothing here.
+// The answers that have a number of their own. Any other is encoded, so a new request adds nothing here. RecordList and PatientNames
+// answer no request any more, and only keep the later numbers in place.
 struct RecordResponseKinds {
   using Variant = std::variant<Refusal, Done, MailList, Reply, Ack, Uploaded, Delivered, Answer, StreamedAnswer, Part, Backing,
                                sup::Committed, Accesses, RecordStatus, ErasureReceipt, LogList, DisputeList, Checkpoint, RecordList,

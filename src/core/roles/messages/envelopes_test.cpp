@@ -21,6 +21,12 @@ TEST(RequestEnvelopes, AnUnknownRequestDecodesOnlyInsideAnEnvelope) {
   EXPECT_FALSE(decode<RecordRequest>(bytes));
 }
 
+TEST(RequestEnvelopes, ADeletedRequestShowsThatItsSenderIsTooOld) {
+  for (const Byte number : Bytes{22, 28, 30, 38}) EXPECT_EQ(decode<RecordRequest>(Bytes{number}).error(), Reject::program_outdated);
+  EXPECT_EQ(RecordRequest::from_parts(Bytes{3}).error(), Reject::program_outdated);
+  EXPECT_EQ(decode<RecordRequest>(Bytes{255}).error(), Reject::unknown_value);
+}
+
 TEST(RequestEnvelopes, ALongRequestIsTheSameAfterItsParts) {
   IntakeChange change;
   change.record.emplace().bytes.value.assign(IntakePart::most_bytes, 7);

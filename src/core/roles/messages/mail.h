@@ -38,11 +38,6 @@ struct MailList {
   static auto fields(auto& self, auto visit) { return visit(self.envelopes, self.is_all); }
 };
 
-// Has the messages about the caller's records here written again, because the mailbox host has lost them. It works four times a day.
-struct TellAgain {
-  static auto fields(auto& /*self*/, auto visit) { return visit(); }
-};
-
 // Returns the periods in which this hospital may have lost messages, so that their senders can repeat them.
 struct AskLostPeriods {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }

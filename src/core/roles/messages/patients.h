@@ -28,11 +28,6 @@ struct NamePatient {
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.name); }
 };
 
-// Lists the names of the patients after this one.
-struct AskPatientNames {
-  std::optional<Identity> after;
-  static auto fields(auto& self, auto visit) { return visit(self.after); }
-};
 struct PatientNames {
   static constexpr std::size_t most = 1024;
 

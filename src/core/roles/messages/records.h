@@ -65,12 +65,6 @@ struct EraseRecord {
   static auto fields(auto& self, auto visit) { return visit(self.htxm, self.reason); }
 };
 
-// Lists the records after this one, by patient and number.
-struct AskRecordList {
-  std::optional<std::pair<Identity, RecordPlace>> after;
-  static auto fields(auto& self, auto visit) { return visit(self.after); }
-};
-
 struct RecordList {
   struct Record {
     Identity patient;
@@ -492,12 +486,7 @@ struct WriteIntake {
   static auto fields(auto& self, auto visit) { return visit(self.counts, self.changes); }
 };
 
-// Returns the counts of each system that has sent something.
-struct ListIntakeSources {
-  static constexpr std::size_t most = 4096;
-  static auto fields(auto& /*self*/, auto visit) { return visit(); }
-};
-using IntakeSources = List<IntakeCounts, ListIntakeSources::most>;
+constexpr std::size_t most_intake_sources = 4096;
 
 // An entry of a sender's journal. It has nothing of the patient or the content.
 struct FeedEvent {
@@ -546,7 +535,7 @@ struct Feed {
 struct ListFeeds {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };
-using Feeds = List<Feed, ListIntakeSources::most>;
+using Feeds = List<Feed, most_intake_sources>;
 
 // Returns a sender's journal of refusals and warnings.
 struct ListFeedEvents {

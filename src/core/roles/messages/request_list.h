@@ -24,7 +24,6 @@
   X(Deposit,              Done,                           anybody,                       disk_space,            15, none, 0) \
   X(Collect,              MailList,                       any_patient | any_doctor,      nothing,               15, none, 1) \
   X(Discard,              Done,                           any_patient | any_doctor,      nothing,               15, none, 2) \
-  X(TellAgain,            Done,                           linked_patient,                nothing,               15, none, 22) \
   X(AskLetters,           MailList,                       any_patient,                   nothing,               15, none, 41) \
   X(AskLostPeriods,       LostPeriods,                    any_patient | any_doctor,      nothing,               15, none, 72) \
   X(ManageChannels,       ChannelList,                    any_patient,                   nothing,               15, none, 55) \
@@ -51,7 +50,6 @@
   X(AskRenewals,          Renewals,                       own_doctor,                    nothing,               15, none, 47) \
   X(SignAgain,            Done,                           own_doctor,                    nothing,               15, none, 48) \
   X(EraseRecord,          ErasureReceipt,                 administrator,                 restore,               15, none, 17) \
-  X(AskRecordList,        RecordList,                     administrator,                 nothing,               15, none, 28) \
   X(SearchRecords,        ConsolePage<FoundRecord>,       administrator,                 search_index,          15, console, 8) \
   X(AskOwn,               StreamedAnswer,                 linked_patient,                nothing,               15, none, 8) \
   X(AskPart,              Part,                           any_patient | any_doctor,      nothing,               15, none, 9) \
@@ -74,7 +72,6 @@
   X(FindIntakeRows,       FoundIntakeRows,                administrator,                 nothing,               60, intake, 0) \
   X(ReadIntakeRecord,     RawBytes,                       administrator,                 nothing,               60, intake, 1) \
   X(WriteIntake,          Done,                           administrator,                 disk_space | journal,  60, intake, 2) \
-  X(ListIntakeSources,    IntakeSources,                  administrator,                 nothing,               60, intake, 3) \
   X(WriteFeed,            Done,                           administrator,                 disk_space | journal,  60, intake, 4) \
   X(ReadSystemRecord,     RawBytes,                       administrator,                 nothing,               60, intake, 6) \
   X(ListFeeds,            Feeds,                          administrator,                 nothing,               60, feeds, 0) \
@@ -86,7 +83,6 @@
   X(Meet,                 Reply,                          any_patient,                   due_orders | named_outage, 15, none, 3) \
   X(ConfirmMeeting,       Ack,                            any_patient,                   named_outage,          15, none, 4) \
   X(NamePatient,          Done,                           administrator,                 nothing,               15, none, 29) \
-  X(AskPatientNames,      PatientNames,                   administrator,                 nothing,               15, none, 30) \
   X(NameSystems,          Done,                           administrator,                 nothing,               15, none, 42) \
   X(AskRegister,          Register,                       administrator | own_doctor,    nothing,               15, none, 43) \
   X(SearchPatients,       ConsolePage<FoundPatient>,      administrator,                 search_index,          15, console, 9) \
@@ -152,7 +148,6 @@
   X(AskTeamPatients,      TeamPatients,                   any_doctor,                    nothing,               15, consent, 4) \
   X(SearchByNumber,       NumberSearchResult,             own_doctor,                    nothing,               15, consent, 34) \
   X(AskMarks,             ReadMarks,                      any_doctor,                    nothing,               15, consent, 5) \
-  X(AskEmergencyList,     Answer,                         any_doctor,                    nothing,               15, none, 38) \
   X(AskStatuses,          SignedStatuses,                 any_doctor,                    nothing,               15, none, 37) \
   X(AskEnded,             EndedRights,                    any_doctor,                    nothing,               15, none, 45) \
   X(PutLink,              Done,                           linked_patient,                disk_space,            15, links, 0) \

@@ -14,14 +14,6 @@ std::set<Identity> unserved_in(const WriteSet& step, const ConsentId& consent) {
   return {kept.items.begin(), kept.items.end()};
 }
 
-void note_unserved(WriteSet& step, const ConsentId& consent, const ConsentChoice& choice) {
-  std::set<Identity> named = choice.followed;
-  for (const RecordName& one : choice.chosen) named.insert(one.hospital);
-  std::erase_if(named, [&](const Identity& hospital) { return has_catalogue(step, hospital); });
-  named.merge(unserved_in(step, consent));
-  if (!named.empty()) step.put(unserved_hospitals, consent, UnservedHospitals{{named.begin(), named.end()}});
-}
-
 std::vector<RecordPlace> numbers_at(const RecordNames& records, const Identity& hospital) {
   std::vector<RecordPlace> all;
   for (const RecordName& one : records) {
@@ -62,19 +54,13 @@ Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Id
 Checked<void> add_drafts(const WriteSet& step, const ConsentChoice& choice, const Identity& hospital, std::vector<GrantDraft>& all) {
   // An old record that the patient has not seen would count as a later one.
   if (is_partly_loaded(step, hospital)) return reject(Reject::records_loading);
-  const bool is_team = choice.reader.role == Role::hospital;
   const std::vector<RecordPlace> chosen = numbers_at(choice.chosen, hospital);
-  GrantDraft draft{hospital, !has_catalogue(step, choice.reader) || !has_catalogue(step, hospital)};
-  if (draft.is_list && is_team) return {};
-  std::size_t room = most_records_at_once;
-  if (!draft.is_list) {
-    if (choice.is_version_2) draft.terms.set_version_2();
-    if (choice.followed.contains(hospital)) draft.terms.topics = choice.topics;
-    if (is_team) draft.terms.team = choice.reader;
-    draft.withheld = withheld_at(step, choice, hospital);
-    if (draft.withheld.records.items.size() + room > most_grant_records) return reject(Reject::too_long);
-    room = most_grant_records - draft.withheld.records.items.size();
-  }
+  GrantDraft draft{hospital, {}, withheld_at(step, choice, hospital)};
+  if (choice.is_version_2) draft.terms.set_version_2();
+  if (choice.followed.contains(hospital)) draft.terms.topics = choice.topics;
+  if (choice.reader.role == Role::hospital) draft.terms.team = choice.reader;
+  if (draft.withheld.records.items.size() + most_records_at_once > most_grant_records) return reject(Reject::too_long);
+  const std::size_t room = most_grant_records - draft.withheld.records.items.size();
   if (chosen.empty() && (draft.terms.follows() || hospital == choice.reader)) all.push_back(draft);
   for (std::size_t i = 0; i < chosen.size(); ++i) {
     if (i % room == 0) all.push_back(draft);
@@ -110,7 +96,7 @@ Checked<GrantView> seal_draft(WriteSet& step, const Policy& plain, const GrantDr
 Checked<void> send_catalogue_grants(WriteSet& step, const PatientSelf& self, std::span<const GrantView> made, const QuestionId& answered,
                                     const StatedName& patient, Time now, Rng& rng) {
   for (const GrantView& grant : made) {
-    if (!grant.terms || grant.terms->team) continue;
+    if (grant.reader().role == Role::hospital) continue;
     const auto agreement = step.get(doctors, grant.reader());
     const auto doctor = step.get(correspondents, grant.reader());
     if (!agreement || !agreement->is_active() || !doctor) return reject(Reject::agreement_unknown);
@@ -128,19 +114,15 @@ Checked<std::vector<GrantView>> issue_drafts(WriteSet& step, const PatientSelf& 
   if (choice.purpose.empty() || choice.purpose.size() > 64) return reject(Reject::too_long);
   std::vector<GrantView> made;
   for (const GrantDraft& draft : drafts) {
-    Consent part{choice.reader, draft.hospital, {}, choice.purpose, choice.expires, choice.uses, answered};
-    GrantView grant;
-    if (draft.is_list) {
-      part.records = draft.terms.chosen.items;
-      TRY(grant.held, issue_grant(step, self, part, now, rng));
-    } else {
-      TRY(grant, seal_draft(step, policy_of(self, part, now, rng), draft, now, rng));
-    }
+    // The grant is in force a little before now, because the hospital's clock may be behind the patient's.
+    const Time not_before(now.value() - std::min(now.value(), request_window));
+    const Policy plain{rng.bytes<16>(), self.identity(), choice.reader,    draft.hospital, {},
+                       not_before,      choice.expires,  {choice.purpose}, choice.uses};
+    TRY(GrantView grant, seal_draft(step, plain, draft, now, rng));
     grant.held.question = choice.question;
     step.put(grants, grant.held.policy.id, grant.held);
     made.push_back(std::move(grant));
   }
-  if (choice.reader.role == Role::hospital) note_unserved(step, consent_id(made.front().held), choice);
   TRY_VOID(send_catalogue_grants(step, self, made, answered, choice.patient, now, rng));
   return made;
 }

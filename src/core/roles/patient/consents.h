@@ -1,4 +1,4 @@
-// Gives consent in either form of grant, and reads grants together with their terms (docs/protocol.md §17). A consent is
+// Gives consent by catalogue grants, and reads grants of either form together with their terms (docs/protocol.md §17). A consent is
 // all grants of one decision: one reader, purpose and end, at any number of hospitals.
 #pragma once
 
@@ -13,7 +13,7 @@ using ConsentId = ByteArray<16>;
 using RecordNames = std::set<RecordName>;
 
 inline constexpr Table<PolicyId, PackedTerms> grant_terms{patient_table::grant_terms};
-// The hospitals that the patient chose for a care team, and that could not serve one. Its readers are told of them.
+// The hospitals that the patient chose for a care team, and that got no grant. Only wallets up to 0.4.0 write it. The team is told of them.
 using UnservedHospitals = List<Identity, 1024>;
 inline constexpr Table<ConsentId, UnservedHospitals> unserved_hospitals{patient_table::unserved_hospitals};
 
@@ -67,20 +67,20 @@ struct ConsentChoice {
 // Returns the linked hospitals at which this choice follows by default.
 [[nodiscard]] std::set<Identity> hospitals_to_follow(const WriteSet& step, const ConsentChoice& choice);
 
-// A grant before any cryptography. A list grant has only `terms.chosen`.
+// A grant before any cryptography.
 struct GrantDraft {
   Identity hospital{};
-  bool is_list = false;
   GrantTerms terms{};
   Withheld withheld{};
 };
-// Divides a choice into grants. Where reader or hospital lacks the catalogue, a doctor gets list grants, and a team none.
+// Divides a choice into grants.
 // Errors: record_unknown, record_erased, records_loading, too_long; policy_records if there would be no grant.
 [[nodiscard]] Checked<std::vector<GrantDraft>> draft_grants(const WriteSet& step, const ConsentChoice& choice);
 
 // Makes the grants, and lifts the take-backs of the chosen records. A doctor's grants go into the outbox. A care team's consent
 // that follows nowhere also gets a grant at the team's hospital, so that a stop by its staff marks the entry as outdated.
-// Errors: those of draft_grants() and consent().
+// Errors: those of draft_grants(); agreement_unknown, visit_unknown, request_unknown (no open request of this doctor for these
+// hospitals), policy_….
 [[nodiscard]] Checked<std::vector<GrantView>> give_consent(WriteSet& step, const PatientSelf& self, const ConsentChoice& choice, Time now,
                                                            Rng& rng);
 

@@ -64,17 +64,6 @@ TEST_F(Consents, take_one_message_whatever_their_size) {
   }
 }
 
-TEST_F(Consents, are_list_grants_if_either_side_lacks_the_catalogue) {
-  const HeldRecord record = arrives();
-  for (const Identity& old : {doctor_id, hospital_id}) {
-    change([&](WriteSet& one) { note_catalogue_support(one, old, false); });
-    EXPECT_EQ(must(give(choice_of({record.name()}, clinical::all_topics))).at(0).topics(), 0);
-    EXPECT_TRUE(std::holds_alternative<SealedGrant>(to_doctor()));
-    EXPECT_EQ(give(choice_of({}, clinical::all_topics)).error(), Reject::policy_records);
-    change([&](WriteSet& one) { note_catalogue_support(one, old, true); });
-  }
-}
-
 TEST_F(Consents, call_nothing_old_that_the_patient_has_not_seen) {
   const HeldRecord chosen = arrives(), unticked = arrives(labelled);
   ++batches;  // its message is late
@@ -257,15 +246,15 @@ TEST_F(Consents, carry_the_patients_name) {
   EXPECT_EQ(content.patient.name.value, "Ann Lee");
 }
 
-TEST_F(Consents, name_to_a_team_the_hospital_that_cannot_serve_it) {
+TEST_F(Consents, name_to_a_team_the_hospital_that_a_stored_consent_left_out) {
   const Identity older{Role::hospital, {"older"}, 1};
   ConsentChoice choice = choice_of({}, clinical::all_topics);
   choice.reader = hospital_id;
-  choice.followed.insert(older);
   const auto given = must(give(choice));
   ASSERT_EQ(given.size(), 1U);
+  change([&](WriteSet& one) { one.put(unserved_hospitals, consent_id(given[0].held), UnservedHospitals{{older}}); });
   const auto named = must(grant_content(view(), given[0])).hospitals.items;
-  EXPECT_EQ(std::set(named.begin(), named.end()), choice.followed);
+  EXPECT_EQ(std::set(named.begin(), named.end()), (std::set{hospital_id, older}));
 }
 
 TEST_F(Consents, lack_a_grant_where_records_are_under_earlier_keys) {

@@ -11,7 +11,7 @@ struct HeldStanding {
   PatientStanding standing{};  // as the hospital last stated it
   List<LeaveChoice, 2> unconfirmed{};  // at most one of each scope
   Time tried{};
-  bool is_unsupported = false;  // the last attempt found that the hospital must be upgraded
+  bool is_unsupported = false;  // stored rows have it, and nothing reads it
 
   static auto fields(auto& self, auto visit) { return visit(self.standing, self.unconfirmed, self.tried, self.is_unsupported); }
 };
@@ -29,7 +29,7 @@ void take_standing(WriteSet& step, const Identity& hospital, const PatientStandi
 
 // Says whether leaving has ended a grant. That ends no other grant of its consent.
 [[nodiscard]] bool is_ended_by_leaving(const WriteSet& step, const Policy& policy);
-// Revokes those grants, which is all that a hospital of an earlier release understands.
+// Revokes those grants, so that their readers and the other devices learn of the end.
 void revoke_after_leaving(WriteSet& step, const PatientSelf& self, Time now, Rng& rng);
 
 }  // namespace caduceus::roles::patient

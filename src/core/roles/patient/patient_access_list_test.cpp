@@ -6,8 +6,9 @@
 namespace caduceus::roles::patient {
 namespace {
 
-struct AccessListTest : PatientTest {
-  const GrantContent content = granted();  // records 1.1 and 1.2, two uses, one hour
+// The parameter says whether the grant is a stored list grant.
+struct AccessListTest : PatientTest, testing::WithParamInterface<bool> {
+  const CatalogueGrant content = granted(GetParam());  // records 1.1 and 1.2, two uses, one hour
 
   void answered(const GrantRequest& request, Time time = Sharing::now) {
     WriteSet one(at_log);
@@ -38,14 +39,16 @@ struct AccessListTest : PatientTest {
   }
 };
 
-TEST_F(AccessListTest, every_use_after_the_last_one_shows) {
+INSTANTIATE_TEST_SUITE_P(grants, AccessListTest, testing::Bool());
+
+TEST_P(AccessListTest, every_use_after_the_last_one_shows) {
   for (int i = 0; i < 4; ++i) answered(request_by(content));
   EXPECT_EQ(concerns(),
             (std::vector{AccessConcern::none, AccessConcern::none, AccessConcern::too_many_uses, AccessConcern::too_many_uses}));
 }
 
 // A restored hospital logs a repeated request anew; the doctor gets the same bytes.
-TEST_F(AccessListTest, a_repeated_request_uses_nothing) {
+TEST_P(AccessListTest, a_repeated_request_uses_nothing) {
   const GrantRequest first = request_by(content);
   answered(first);
   answered(first);
@@ -53,7 +56,7 @@ TEST_F(AccessListTest, a_repeated_request_uses_nothing) {
   EXPECT_EQ(concerns(), (std::vector(3, AccessConcern::none)));
 }
 
-TEST_F(AccessListTest, what_nobody_signed_uses_nothing) {
+TEST_P(AccessListTest, what_nobody_signed_uses_nothing) {
   for (int i = 0; i < 2; ++i) {
     GrantRequest made_up = request_by(content);
     made_up.time = made_up.time + 1;
@@ -63,20 +66,20 @@ TEST_F(AccessListTest, what_nobody_signed_uses_nothing) {
   EXPECT_EQ(concerns(), (std::vector{AccessConcern::not_signed, AccessConcern::not_signed, AccessConcern::none}));
 }
 
-TEST_F(AccessListTest, an_access_outside_the_time_of_her_grant_shows) {
+TEST_P(AccessListTest, an_access_outside_the_time_of_her_grant_shows) {
   const Policy& policy = content.grant.policy;
   answered(request_by(content), Time(policy.not_before.value() - 1));
   answered(request_by(content), policy.expires);
   EXPECT_EQ(concerns(), (std::vector{AccessConcern::not_in_force, AccessConcern::not_in_force}));
 }
 
-TEST_F(AccessListTest, a_record_that_she_did_not_grant_shows) {
+TEST_P(AccessListTest, a_record_that_she_did_not_grant_shows) {
   answered(request_by(content));
   answered(wider_request());
   EXPECT_EQ(concerns(), (std::vector{AccessConcern::none, AccessConcern::other_records}));
 }
 
-TEST_F(AccessListTest, an_access_that_only_the_doctor_reports_shows) {
+TEST_P(AccessListTest, an_access_that_only_the_doctor_reports_shows) {
   const GrantRequest request = request_by(content);
   const AccessReport report{request.policy.id, caduceus::request_hash(request), request.time, request.records};
   change([&](WriteSet& one) {

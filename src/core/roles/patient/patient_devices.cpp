@@ -44,15 +44,6 @@ std::vector<std::pair<DeviceId, Device>> devices_of(const WriteSet& step) {
   return all;
 }
 
-std::vector<Device> outdated_devices(const WriteSet& step, Time now) {
-  constexpr std::uint64_t recent = 30ULL * 86'400'000;  // ms
-  std::vector<Device> all;
-  for (const auto& [id, device] : devices_of(step)) {
-    if (id != step.get(own_device, only) && !step.get(catalogue_devices, id) && distance(device.used, now) < recent) all.push_back(device);
-  }
-  return all;
-}
-
 bool lacks_log_entries_of_other_device(const WriteSet& step) {
   const std::size_t own = logged_accesses(step).size();
   return std::ranges::any_of(devices_of(step), [&](const auto& one) { return one.second.log_entries > own; });

@@ -24,7 +24,7 @@ struct Device {
 
 // No backup has these tables, so a restored wallet is a new device.
 inline constexpr Table<DeviceId, Device> devices{patient_table::devices};
-inline constexpr Table<DeviceId, bool> catalogue_devices{patient_table::catalogue_devices};  // that know catalogue grants
+inline constexpr Table<DeviceId, bool> catalogue_devices{patient_table::catalogue_devices};  // devices of 0.4.0 warn of any other
 inline constexpr Table<Byte, DeviceId> own_device{patient_table::own_device};  // one, under 0
 
 // Brings this device's row up to date, and writes nothing if it is. An empty name keeps the present one.
@@ -34,8 +34,6 @@ void note_mail_taken(WriteSet& step);
 
 // Lists the devices, the oldest first.
 [[nodiscard]] std::vector<std::pair<DeviceId, Device>> devices_of(const WriteSet& step);
-// Lists the other devices, used in the last 30 days, that would flag each read under a catalogue grant.
-[[nodiscard]] std::vector<Device> outdated_devices(const WriteSet& step, Time now);
 [[nodiscard]] bool lacks_log_entries_of_other_device(const WriteSet& step);
 [[nodiscard]] bool lacks_keyslot_of_other_device(const WriteSet& step);
 

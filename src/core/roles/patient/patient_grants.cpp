@@ -16,17 +16,6 @@ Party correspondent(const WriteSet& step, const Identity& who) {
   return *std::move(party);
 }
 
-// Returns the records' titles, in the order of their places.
-Checked<std::vector<Text<0, 256>>> titles_of(const WriteSet& step, const Policy& policy) {
-  std::vector<Text<0, 256>> titles;
-  for (const RecordPlace& place : policy.records.items) {
-    TRY(const HeldRecord record, record_at(step, {policy.hospital, place}));
-    if (record.erased) return reject(Reject::record_erased);
-    titles.push_back(record.notice.title);
-  }
-  return titles;
-}
-
 }  // namespace
 
 Checked<HeldQuestion> open_question(const WriteSet& step, const QuestionId& id) {
@@ -34,50 +23,6 @@ Checked<HeldQuestion> open_question(const WriteSet& step, const QuestionId& id) 
   if (!question || question->state != QuestionState::open || !step.get(correspondents, question->doctor))
     return reject(Reject::request_unknown);
   return *std::move(question);
-}
-
-// Makes a policy that is in force a little before now: the hospital's clock may be behind hers.
-Policy policy_of(const PatientSelf& self, const Consent& given, Time now, Rng& rng) {
-  const Time not_before(now.value() - std::min(now.value(), request_window));
-  Policy policy{rng.bytes<16>(), self.identity(), given.doctor,    given.hospital, {given.records},
-                not_before,      given.expires,   {given.purpose}, given.uses};
-  auto& places = policy.records.items;
-  sort_by(places);
-  places.erase(std::ranges::unique(places).begin(), places.end());
-  return policy;
-}
-
-Checked<HeldGrant> issue_grant(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng) {
-  const auto agreement = step.get(doctors, given.doctor);
-  if (!agreement || !agreement->is_active() || !step.get(correspondents, given.doctor)) return reject(Reject::agreement_unknown);
-  const Policy policy = policy_of(self, given, now, rng);
-  if (policy.records.items.empty() || policy.records.items.size() > most_records_at_once) return reject(Reject::policy_records);
-  if (policy.purpose.value.empty() || policy.purpose.value.size() > 64) return reject(Reject::too_long);
-  TRY(auto titles, titles_of(step, policy));
-  TRY(const Initiator visit, visit_at(step, given.hospital));
-  TRY(const auto factors, factors_of(step, given.hospital, policy.records.items));
-  std::vector<const Secret<Scalar>*> pointers;
-  pointers.reserve(factors.size());
-  for (const auto& factor : factors) pointers.push_back(&factor);
-  TRY(Grant grant, make_grant(policy, visit, pointers));
-
-  const GrantContent content{given.question, std::move(grant), {std::move(titles)}};
-  const Party doctor = correspondent(step, given.doctor);
-  send_letter(step, self, doctor, seal_grant(self.identity(), given.doctor, agreement->keys(), content, rng), now, rng);
-  HeldGrant held{policy, given.question, now, {}, {}};
-  step.put(grants, policy.id, held);
-  return held;
-}
-
-Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng) {
-  std::optional<HeldQuestion> answered;
-  if (given.question != QuestionId{}) {
-    TRY(answered, open_question(step, given.question));
-    if (answered->doctor != given.doctor || answered->question.hospital != given.hospital) return reject(Reject::request_unknown);
-  }
-  TRY(HeldGrant held, issue_grant(step, self, given, now, rng));
-  if (answered) close(step, *std::move(answered), QuestionState::granted);
-  return held;
 }
 
 Checked<void> deny(WriteSet& step, const PatientSelf& self, const QuestionId& id, const std::string& words, Time now, Rng& rng) {
@@ -94,7 +39,7 @@ Checked<RevokeGrant> begin_revocation(WriteSet& step, const PatientSelf& self, c
     const Policy& policy = grant->policy;
     grant->revocation = sign_revocation(self.ppub, self.keys.signing, policy.hospital, policy_hash(policy), now, rng);
     step.put(grants, id, *grant);
-    const auto doctor = has_catalogue(step, policy.doctor) ? step.get(correspondents, policy.doctor) : std::nullopt;
+    const auto doctor = step.get(correspondents, policy.doctor);
     if (doctor && now < policy.expires && !step.get(departures, doctor->relay)) send_letter(step, self, *doctor, GrantEnded{id}, now, rng);
   }
   return *grant->revocation;

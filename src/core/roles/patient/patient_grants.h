@@ -24,22 +24,8 @@ inline constexpr Table<PolicyId, HeldGrant> grants{patient_table::grants};
 // The grants whose revocation SUP may not bring back after their hospital's restore (docs/protocol.md §16, "Without witnesses").
 inline constexpr Table<PolicyId, Byte> unwitnessed_revocations{patient_table::unwitnessed_revocations};
 
-struct Consent {
-  Identity doctor;
-  Identity hospital;
-  std::vector<RecordPlace> records;  // in any order
-  std::string purpose;
-  Time expires;
-  std::uint32_t uses = 1;
-  QuestionId question{};  // zeros: she grants unasked
-};
-// Grants from now on; the grant goes to the doctor by letter. Errors: agreement_unknown, visit_unknown, record_unknown,
-// record_erased, request_unknown (no open question of this doctor's about this hospital), policy_….
-[[nodiscard]] Checked<HeldGrant> consent(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng);
-// These are its steps, which give_consent() uses, too. issue_grant() leaves the request open.
+// Errors: request_unknown.
 [[nodiscard]] Checked<HeldQuestion> open_question(const WriteSet& step, const QuestionId& id);
-[[nodiscard]] Policy policy_of(const PatientSelf& self, const Consent& given, Time now, Rng& rng);
-[[nodiscard]] Checked<HeldGrant> issue_grant(WriteSet& step, const PatientSelf& self, const Consent& given, Time now, Rng& rng);
 // Says no to an open question. Errors: request_unknown.
 [[nodiscard]] Checked<void> deny(WriteSet& step, const PatientSelf& self, const QuestionId& id, const std::string& words, Time now,
                                  Rng& rng);

@@ -101,7 +101,7 @@ struct Receiver {
       held.sent = request.referrer->time;
     }
     TRY(const LetterOutcome outcome, (*this)(request.question));
-    // The copy for older wallets may have come first. The terms that the patient may have seen in it stay.
+    // An agent of 0.4.0 also sends a copy for one hospital, which may have come first. The terms that the patient may have seen in it stay.
     const HeldQuestion before = *step.get(questions, request.question.id);
     held.question = before.question;
     if (before.state == QuestionState::open && !before.scoped.value) step.put(questions, request.question.id, held);
@@ -110,7 +110,7 @@ struct Receiver {
 
   Checked<LetterOutcome> operator()(const TakesCatalogueGrants& /*notice*/) {
     if (!is_from(Role::doctor)) return reject(Reject::letter_kind);
-    note_catalogue_support(step, letter.from, true);
+    note_catalogue_support(step, letter.from);
     return LetterOutcome::nothing_new;
   }
 
@@ -177,10 +177,8 @@ struct Receiver {
 
 }  // namespace
 
-bool has_catalogue(const WriteSet& step, const Identity& party) { return step.get(catalogue_support, party).value_or(false); }
-
-void note_catalogue_support(WriteSet& step, const Identity& party, bool has_it) {
-  if (has_catalogue(step, party) != has_it) step.put(catalogue_support, party, has_it);
+void note_catalogue_support(WriteSet& step, const Identity& party) {
+  if (step.get(catalogue_support, party) != true) step.put(catalogue_support, party, true);
 }
 
 bool is_duplicate(const WriteSet& step, const Letter& letter) {

@@ -37,11 +37,10 @@ inline constexpr Table<QuestionId, HeldQuestion> questions{patient_table::questi
 // it replaces. Only what stands in record_notes counts.
 inline constexpr Table<std::pair<Identity, TransactionHash>, RecordNote> early_notes{patient_table::early_notes};
 
-// Has the doctors and hospitals that take catalogue grants (docs/protocol.md §17), so that granting needs no network.
+// Has the doctors and hospitals that take catalogue grants. Only the patient's devices of 0.4.0 read it, and give list grants to others.
 inline constexpr Table<Identity, bool> catalogue_support{patient_table::catalogue_support};
-[[nodiscard]] bool has_catalogue(const WriteSet& step, const Identity& party);
 // Writes only a change.
-void note_catalogue_support(WriteSet& step, const Identity& party, bool has_it);
+void note_catalogue_support(WriteSet& step, const Identity& party);
 
 // What a letter came to. same_opening is a further holder's entry of an opening that she knows of.
 enum class LetterOutcome : std::uint8_t {

@@ -13,7 +13,7 @@ struct PatientSuccessionTest : PatientTest {
     carry_over(successor, view(), self.identity(), all);
   }
 
-  const GrantContent content = granted();  // of records 1.1 and 1.2, for an hour
+  const CatalogueGrant content = granted();  // of records 1.1 and 1.2, for an hour
   MemoryTables empty;
   WriteSet successor{empty};
 };

@@ -135,33 +135,33 @@ TEST_F(PatientTest, her_factors_are_the_hospitals) {
 }
 
 TEST_F(PatientTest, a_grant_opens_what_it_names_at_the_hospital) {
-  const GrantContent content = granted();
-  EXPECT_EQ(content.grant.policy.records.items, (std::vector<RecordPlace>{{1, 1}, {1, 2}}));
-  EXPECT_EQ(content.titles.items.front().value, "visit 1");
-  EXPECT_EQ(content.question, question().id);
-  EXPECT_TRUE(AcceptedRequest::check(world.ppub, hospital_id, *at_hospital, request_by(content), world.view(), {}, world.rng));
+  const CatalogueGrant content = granted();
+  EXPECT_EQ(content.terms.chosen.items, (std::vector<RecordPlace>{{1, 1}, {1, 2}}));
+  const auto factors = must(encryption_factors(at_hospital->factors(), 1, 3));
+  EXPECT_EQ(content.keys.items.at(1).expose(), chosen_key(factors[1], policy_hash(content.grant.policy)).expose());
+  EXPECT_TRUE(
+      AcceptedRequest::check(world.ppub, hospital_id, *at_hospital, request_by(content), world.view(), {}, world.rng, &content.terms));
   EXPECT_EQ(grant(answer_to(question(), {{1, 3}})).error(), Reject::request_unknown) << "answered already";
 }
 
 TEST_F(PatientTest, what_cannot_be_granted_is_refused_by_name) {
-  EXPECT_EQ(grant(answer_to(question(), {{1, 1}})).error(), Reject::request_unknown);
-  Consent given = answer_to(question(), {{1, 1}});
-  given.question = {};
-  EXPECT_EQ(grant(given).error(), Reject::agreement_unknown);
   visit();
   take_all();
+  ConsentChoice given = answer_to(question(), {{1, 1}});
+  EXPECT_EQ(grant(given).error(), Reject::request_unknown);
+  given.question = {};
+  EXPECT_EQ(grant(given).error(), Reject::agreement_unknown);
   agree();
-  given.records = {{1, 9}};
+  given.chosen = {{hospital_id, {1, 9}}};
   EXPECT_EQ(grant(given).error(), Reject::record_unknown);
-  given.records = {};
+  given.chosen = {};
   EXPECT_EQ(grant(given).error(), Reject::policy_records);
-  given.records = {{1, 1}};
+  given.chosen = {{hospital_id, {1, 1}}};
   given.expires = Time(1);
   EXPECT_EQ(grant(given).error(), Reject::policy_period);
   const auto receipt =
       sign_erasure(world.ppub, world.hospital.signing, hash_of(notice({1, 1}).terms), Sharing::now, "on her wish", world.rng);
   ASSERT_EQ(read(world.hospital, hospital, receipt), LetterOutcome::erasure);
-  EXPECT_EQ(grant(answer_to(question(), {{1, 1}})).error(), Reject::request_unknown);
   given.expires = question().until;
   EXPECT_EQ(grant(given).error(), Reject::record_erased);
 }
@@ -270,7 +270,7 @@ TEST_F(PatientTest, a_request_that_the_doctor_did_not_sign_shows) {
 }
 
 TEST_F(PatientTest, an_access_is_by_a_grant_of_hers_or_it_shows) {
-  GrantContent content = granted();
+  CatalogueGrant content = granted();
   ASSERT_EQ(take(log(request_by(content))), true);
   ASSERT_EQ(accesses_of(view()).size(), 1U);
   EXPECT_EQ(accesses_of(view()).front().concern, AccessConcern::none);

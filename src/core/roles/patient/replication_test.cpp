@@ -95,11 +95,11 @@ TEST_F(Replication, AnUpgradedDeviceReadsEveryRowAgain) {
   rename("phone");
   change([&](WriteSet& one) { one.erase(catalogue_devices, *one.get(own_device, only)); });
   converge();
-  EXPECT_EQ(outdated_devices(WriteSet(tablet), Sharing::now).size(), 1U);
+  EXPECT_FALSE(WriteSet(tablet).get(catalogue_devices, *view().get(own_device, only)));
   rename("phone");
   EXPECT_EQ(replica_cursor_of(view()), ReplicaCursor{});
   converge();
-  EXPECT_TRUE(outdated_devices(WriteSet(tablet), Sharing::now).empty());
+  EXPECT_TRUE(WriteSet(tablet).get(catalogue_devices, *view().get(own_device, only)));
 }
 
 TEST_F(Replication, AHelloThatTheHospitalDidNotAnswerYields) {
@@ -169,7 +169,7 @@ TEST_F(Replication, AReplicaIsBoundedAndReplacedRowsDoNotCount) {
 }
 
 TEST_F(Replication, TheLogProvesAnotherDevicesGrantButNotAForgedOne) {
-  GrantContent content = granted();
+  CatalogueGrant content = granted();
   change([&](WriteSet& one) { one.erase(grants, content.grant.policy.id); });
   must(take(log(request_by(content))));
   content.grant.policy.id[0] ^= 1U;
@@ -197,7 +197,7 @@ struct TwoDevices : Replication, testing::WithParamInterface<int> {
   std::size_t posted = 0, asked = 0;
   std::vector<RecordNotice> written;
   std::vector<SignedLogEntry> logged;
-  std::deque<GrantContent> unused;
+  std::deque<CatalogueGrant> unused;
   std::set<PolicyId> given, revoked;
   TableDump host_backup;
 
@@ -216,8 +216,8 @@ struct TwoDevices : Replication, testing::WithParamInterface<int> {
   }
   void doctor_reads(const LetterContent& content) {
     if (const auto* const reply = std::get_if<Reply>(&content)) post(must(at_doctor->receive(world.ppub, world.doctor, *reply, world.rng)));
-    if (const auto* const sealed = std::get_if<SealedGrant>(&content))
-      unused.push_back(must(open_grant(self.identity(), doctor_id, at_doctor->keys(), *sealed)));
+    if (const auto* const sealed = std::get_if<SealedCatalogueGrant>(&content))
+      unused.push_back(must(open_grant(self.identity(), doctor_id, at_doctor->keys(), *sealed)).grant);
   }
 
   void read_collected(WriteSet& one, const Simulated& device) {
@@ -261,7 +261,7 @@ struct TwoDevices : Replication, testing::WithParamInterface<int> {
     if (!open.empty() && dice.below(4) == 0) {
       EXPECT_TRUE(deny(one, self, open.front().question.id, "", Sharing::now, world.rng));
     } else if (!open.empty() && record_at(one, {hospital_id, {1, 1}})) {
-      given.insert(must(consent(one, self, answer_to(open.front().question, {{1, 1}}), Sharing::now, world.rng)).policy.id);
+      given.insert(must(give_consent(one, self, answer_to(open.front().question, {{1, 1}}), Sharing::now, world.rng)).at(0).held.policy.id);
     } else if (!held.empty()) {
       must(begin_revocation(one, self, *revoked.insert(held[dice.below(held.size())].policy.id).first, Sharing::now, world.rng));
     }

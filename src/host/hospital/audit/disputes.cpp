@@ -21,9 +21,6 @@ void RecordDisputes::on(RecordCall call, const roles::DisputeWords& words) {
 }
 
 void RecordDisputes::on(RecordCall call, const roles::AskDisputes& /*ask*/) {
-  // Release 0.1.0 reads the disputes alone.
-  if (context_.transport().protocol(call.peer) == 1)
-    return context_.answer(call, roles::DisputeList{{roles::disputes_of(context_.step())}, {}});
   const auto emergency_of = [this](const TransactionHash& htxu) { return context_.chains().sup().emergency(htxu); };
   context_.answer(call, roles::disputes_in_context(context_.step(), emergency_of));
 }

@@ -69,7 +69,10 @@ TEST_F(record_desk, an_erasure_counts_although_the_blobs_service_deletes_only_at
 class record_newcomers : public RecordsWorld {
  protected:
   [[nodiscard]] std::vector<roles::NamePatient> names() {
-    return get<roles::PatientNames>(hospital().identity(), roles::AskPatientNames{}).patients.items;
+    stop();
+    auto all = tables_of([](const roles::WriteSet& step) { return roles::list_patient_names(step, {}).patients.items; });
+    start();
+    return all;
   }
 };
 
@@ -77,7 +80,7 @@ TEST_F(record_newcomers, have_names_that_the_desk_alone_knows) {
   const roles::NamePatient order{patient(), {{"王小明"}, {"1950-03-02"}}};
   for (const Identity& other : {patient(), doctor().identity(), world().hospital(1).identity()}) {
     EXPECT_EQ(refusal(other, order), name_of(Reject::caller_other));
-    EXPECT_EQ(refusal(other, roles::AskPatientNames{}), name_of(Reject::caller_other));
+    EXPECT_EQ(refusal(other, roles::SearchPatients{}), name_of(Reject::caller_other));
   }
   EXPECT_EQ(refusal(hospital().identity(), roles::NamePatient{patient(), {{"王小明"}, {"1950-02-30"}}}), name_of(Reject::patient_name));
   EXPECT_TRUE(names().empty());

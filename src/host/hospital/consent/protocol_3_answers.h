@@ -1,27 +1,19 @@
-// Serves the doctors' programs of release 0.2.0, which have no catalogues (core/roles/hospital/consent/protocol_3_readers.h).
+// Signs the statuses of records for a doctor whose right has no catalogue (core/roles/hospital/consent/protocol_3_readers.h).
 #pragma once
 
-#include "host/hospital/mail/record_letters.h"
+#include "host/hospital/state/record_context.h"
 
 namespace caduceus {
 
 class Protocol3Answers {
  public:
-  // REQUIRES: both outlive it.
-  Protocol3Answers(RecordContext& context, RecordLetters& letters) : context_(context), letters_(letters) {}
+  // REQUIRES: the context outlives it.
+  explicit Protocol3Answers(RecordContext& context) : context_(context) {}
 
   void on(RecordCall call, const roles::AskStatuses& ask);
-  void on(const RecordCall& call, roles::AskEmergencyList ask);
 
  private:
-  struct Listing;
-  void list(const RecordCall& call, roles::AccessRequest request, const Bytes32& proof);
-  // Checks the doctor's signature and the token, on a worker.
-  [[nodiscard]] Checked<void> check(Listing& listing, Rng& random) const;
-  void give(const RecordCall& call, const std::shared_ptr<Listing>& listing);
-
   RecordContext& context_;
-  RecordLetters& letters_;
 };
 
 }  // namespace caduceus

@@ -11,11 +11,6 @@ bool is_slot_named(const ChainAccess& chains, const roles::KeptCalls& kept) {
   return std::ranges::count(chains.keyslots_of(kept.request.calls.items.back().call.account), kept.slots.items.back()) > 0;
 }
 
-// Below this level the node may go back to release 0.2.0, which cannot read a queued notification about a card.
-bool may_notify_of_cards(const ChainAccess& chains) {
-  return sup::network_level(TrieDraft(chains.sup().state())) >= sup::accumulator_level;
-}
-
 }  // namespace
 
 Checked<std::vector<med::SignedCall>> RecordCalls::missing(const roles::KeptCalls& kept) const {
@@ -87,7 +82,7 @@ void RecordCalls::look_after_some() {
     const bool has_lapsed = now > kept.until && !roles::paper_state_of(step, patient);  // destroyed keys cannot sign again
     if (has_lapsed || context_.chains().fate_of_number(kept.request.calls.items.back().call) == ChainAccess::Fate::final) {
       step.erase(roles::kept_calls, patient);
-      if (!is_slot_named(context_.chains(), kept) && may_notify_of_cards(context_.chains()))
+      if (!is_slot_named(context_.chains(), kept))
         roles::raise_notification(step, context_.self(), patient, roles::NotificationKind::card, context_.now());
     } else if (auto calls = missing(kept); calls && !calls->empty()) {
       submit(*std::move(calls), [](Checked<void> /*verified*/) {});

@@ -97,12 +97,6 @@ TEST_F(RecordCallsTest, notifies_the_patient_only_if_the_change_has_failed) {
     EXPECT_EQ(submitted_after(1000), 0U);
     return roles::due_notifications(holder(1).context().step(), 3, 1, chains_.now);
   };
-  EXPECT_TRUE(emails_once_final({1}).empty()) << "the node may still be rolled back";
-  TrieDraft draft(chains_.state->state());
-  draft.put(sup::StateKey::level(), encode(sup::accumulator_level));
-  auto roots = chains_.state->roots;
-  roots.state = draft.updated().root();
-  chains_.state = std::make_shared<const sup::SupState>(roots, draft.updated(), chains_.state->revocations());
   EXPECT_TRUE(emails_once_final(roles::hash_of_slot(slot_)).empty());
   EXPECT_EQ(emails_once_final({1}).at(0).key.kind, roles::NotificationKind::card);
 }

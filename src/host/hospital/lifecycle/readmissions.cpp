@@ -22,9 +22,7 @@ void RecordReadmissions::on(RecordCall call, roles::Readmit order) {
     if (is_own && !visit) return end_unknown_name(mine, order);
     auto checked = roles::check_readmission(step, order);
     if (checked && is_own) checked = roles::check_own_order(step, order, context_.now());
-    // Earlier releases do not sign the order. Their own certificate, which the old keys signed, counts in its place.
-    if (checked && is_own && (order.signature.value || !mine.connection->is_registered))
-      checked = roles::verify_replacement(context_.ppub(), visit->card.patient, context_.self(), order);
+    if (checked && is_own) checked = roles::verify_replacement(context_.ppub(), visit->card.patient, context_.self(), order);
     if (!checked) return context_.refuse(mine, checked.error());
     const bool is_done = is_own && step.get(roles::replaced_patients, order.before);
     if (is_done) return endings_.acknowledge(mine, step, roles::Done{});

@@ -14,7 +14,6 @@
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/hospital/records/mail_limit.h"
-#include "core/roles/hospital/records/patient_file.h"
 #include "core/roles/hospital/restore/endings_journal.h"
 #include "core/roles/hospital/restore/progress.h"
 #include "core/roles/hospital/state/counts.h"
@@ -36,7 +35,7 @@ constexpr std::size_t most_lined_up = 1024, most_retried = 64;  // notices and l
 
 // What a letter is made of before its long part is read: a notice, with what the tables know of it.
 using Known = std::variant<roles::HeldRecord, roles::LogEntry, roles::ErasureReceipt, roles::DisputeReply, roles::NotedRecord,
-                           std::pair<Identity, roles::StatedStatus>, roles::ErrorReport, roles::CatalogueChanged, std::monostate>;
+                           roles::ErrorReport, roles::CatalogueChanged, std::monostate>;
 
 // Reads what a letter says. Runs on a worker.
 // Errors: Reject::record_erased, hospital_busy.
@@ -53,9 +52,6 @@ Checked<roles::LetterContent> content_of(RecordContext& context, const Known& kn
   if (const auto* noted = std::get_if<roles::NotedRecord>(&known)) {
     if (noted->note == roles::RecordNote{}) return reject(Reject::record_erased);  // since the notice was made
     return *noted;
-  }
-  if (const auto* status = std::get_if<std::pair<Identity, roles::StatedStatus>>(&known)) {
-    return roles::sign_statuses(context.ppub(), context.keys().keys.signing, status->first, {status->second}, context.now(), rng);
   }
   if (const auto* report = std::get_if<roles::ErrorReport>(&known)) return *report;
   if (const auto* prompt = std::get_if<roles::CatalogueChanged>(&known)) return *prompt;
@@ -200,28 +196,6 @@ void RecordLetters::on(RecordCall call, const roles::Discard& discard) {
   context_.commit(call, step, roles::Done{});
 }
 
-void RecordLetters::on(RecordCall call, const roles::TellAgain& /*ask*/) {
-  const Time now = context_.now();
-  std::erase_if(told_again_, [&](const auto& told) { return told.second.since + roles::day_length <= now; });
-  ToldAgain& told = told_again_.try_emplace(call.caller, ToldAgain{now}).first->second;
-  if (told.times == most_told_again) return context_.refuse(call, Reject::hospital_busy);
-  ++told.times;
-  const auto line = lines_.find(call.caller);
-  std::vector<std::uint64_t> waiting;
-  if (line != lines_.end()) waiting.assign(line->second.notices.begin(), line->second.notices.end());
-  roles::WriteSet step = context_.step();
-  step.for_each_from(roles::notices, {}, encode(next_), [&](std::uint64_t number, const roles::Notice& notice) {
-    if (notice.patient == call.caller) waiting.push_back(number);
-    return true;
-  });
-  roles::set_loads_pages(step, call.caller, false);
-  roles::tell_again(step, call.caller, waiting);
-  context_.write(step, [this, call] {
-    send_soon();
-    context_.answer(call, roles::Done{});
-  });
-}
-
 void RecordLetters::on(RecordCall call, const roles::AskLetters& ask) {
   const roles::WriteSet step = context_.step();
   std::vector<Draft> drafts;
@@ -361,12 +335,7 @@ RecordLetters::Draft RecordLetters::draft(std::uint64_t number, const roles::Not
     CHECK(held.has_value());
     return Draft{number, *std::move(to), roles::NotedRecord{noted->htxm, held->note.value.value_or(roles::RecordNote{})}};
   }
-  if (const auto* status = std::get_if<roles::NewStatus>(&notice.what)) {
-    const auto held = step.get(roles::held_records, status->htxm);
-    CHECK(held.has_value());
-    const roles::PatientFile file(step, context_.self(), held->patient, roles::PatientFile::Facts::skipped);
-    return Draft{number, *std::move(to), std::pair(held->patient, file.revisions().status_of(held->terms))};
-  }
+  if (std::holds_alternative<roles::NewStatus>(notice.what)) return Draft{number, *std::move(to), std::monostate{}};
   if (const auto* report = std::get_if<roles::ErrorReport>(&notice.what)) return Draft{number, *std::move(to), *report};
   if (const auto* prompt = std::get_if<roles::CatalogueChanged>(&notice.what))
     return Draft{number, *std::move(to), may_notify(notice.patient) ? Known(*prompt) : Known(std::monostate{})};
@@ -444,7 +413,6 @@ void RecordLetters::leave(const Identity& patient, Written written) {
   }
   const PeerId to = peer_of(at);
   if (!connected_.contains(to)) return;  // connected() sends them again.
-  const std::uint32_t protocol = connected_.at(to);
   for (auto& [notice, letter] : written.letters) {
     if (!letter) {
       arrived(patient, {&notice, 1}, {});
@@ -452,9 +420,7 @@ void RecordLetters::leave(const Identity& patient, Written written) {
     }
     sent_.insert_or_assign(++last_request_, Sent{to, patient, notice});
     roles::Deposit deposit{*std::move(letter)};
-    auto& kind = deposit.notification.value;
-    if (protocol >= 3) kind = context_.step().get(roles::announced_notices, notice);
-    if (protocol == 3 && kind > roles::NotificationKind::code) kind = roles::NotificationKind::record;
+    deposit.notification.value = context_.step().get(roles::announced_notices, notice);
     context_.transport().send(to, frame_of(Channel::request, roles::NumberedRequest{last_request_, std::move(deposit)}));
   }
 }
@@ -476,8 +442,8 @@ void RecordLetters::leave_here(const Identity& patient, Letters letters) {
   arrived(patient, done, std::move(step));
 }
 
-void RecordLetters::connected(PeerId hospital, std::uint32_t protocol) {
-  if (!connected_.emplace(hospital, protocol).second) return;
+void RecordLetters::connected(PeerId hospital) {
+  if (!connected_.insert(hospital).second) return;
   for (auto& [patient, line] : lines_) {
     if (line.relay == hospitals_[hospital.value() - 1]) line.pause = 0;
   }

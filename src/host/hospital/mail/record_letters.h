@@ -2,6 +2,8 @@
 // its own letters to its patients at their relays: each patient's in their order, each until the relay has it.
 #pragma once
 
+#include <set>
+
 #include "core/roles/hospital/mail/notices.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "host/hospital/state/record_context.h"
@@ -21,7 +23,6 @@ class RecordLetters {
   void on(RecordCall call, roles::Deposit deposit);
   void on(RecordCall call, const roles::Collect& collect);
   void on(RecordCall call, const roles::Discard& discard);
-  void on(RecordCall call, const roles::TellAgain& ask);
   void on(RecordCall call, const roles::AskLetters& ask);
   // Without room on the disk, the rows that a patient's devices share can only be read.
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::ExchangeRows& request);
@@ -31,8 +32,8 @@ class RecordLetters {
   // Does the same for the notice of this entry, which is kept here so that it need not be decoded again: that takes as
   // long as a pairing.
   void send(roles::LogEntry entry);
-  // Sends what waits for this hospital, which has answered the protocol probe.
-  void connected(PeerId hospital, std::uint32_t protocol);
+  // Sends what waits for this hospital.
+  void connected(PeerId hospital);
   void disconnected(PeerId hospital) { connected_.erase(hospital); }
   // Hears what another hospital answers to a Deposit that was sent there.
   void on_response(PeerId from, const roles::NumberedResponse& response);
@@ -43,8 +44,6 @@ class RecordLetters {
  private:
   static constexpr std::size_t most_at_once = 16;  // letters of a patient
   static constexpr std::size_t most_entries = 4096;  // in entries_
-  // Times a day: letters that a patient does not collect take room at her relay that others need.
-  static constexpr std::size_t most_told_again = 4;
   // What a worker makes a letter of.
   struct Draft;
   // Letters by the numbers of their notices. No letter: there is nothing to tell any more.
@@ -91,16 +90,10 @@ class RecordLetters {
 
   RecordContext& context_;
   const std::vector<Identity>& hospitals_;
-  std::map<PeerId, std::uint32_t> connected_;  // with the protocol of each; 0 before protocol 3
+  std::set<PeerId> connected_;
   roles::MailLimits limits_;
   Bytes swept_;  // mailboxes before this place are without what is too old
   std::map<Identity, Line> lines_;
-  // When a patient first asked to be told of her records again today, and how often she has.
-  struct ToldAgain {
-    Time since;
-    std::size_t times = 0;
-  };
-  std::map<Identity, ToldAgain> told_again_;
   std::map<std::uint64_t, roles::LogEntry> entries_;  // by number, of notices that were not drafted yet
   std::uint64_t next_ = 0;  // notice that was not looked at
   // A letter that another hospital has not answered for yet.

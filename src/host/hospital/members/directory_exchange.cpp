@@ -52,23 +52,15 @@ void DirectoryExchange::ask_next() {
 }
 
 void DirectoryExchange::ask(PeerId peer, Peer& state) {
-  if (state == Peer::probed || state == Peer::asked) return;
-  roles::NumberedRequest request{directory_request, roles::protocol_probe()};
-  if (state == Peer::idle) request.request = roles::held_directories(context_.step());
-  state = state == Peer::idle ? Peer::asked : Peer::probed;
+  if (std::exchange(state, Peer::asked) == Peer::asked) return;
+  const roles::NumberedRequest request{directory_request, roles::held_directories(context_.step())};
   context_.transport().send(peer, frame_of(Channel::request, request));
 }
 
 void DirectoryExchange::on_response(PeerId from, const roles::NumberedResponse& response) {
   const auto peer = peers_.find(from);
   if (response.number != directory_request || peer == peers_.end()) return;
-  Peer& state = peer->second;
-  if (state == Peer::probed && std::holds_alternative<roles::ProtocolNumber>(response.response)) {
-    state = Peer::idle;
-    return ask(from, state);
-  }
-  if (state != Peer::asked) return;
-  state = Peer::idle;
+  if (std::exchange(peer->second, Peer::idle) != Peer::asked) return;
   const auto* const answer = std::get_if<roles::Directories>(&response.response);
   if (answer == nullptr) return;
   roles::WriteSet step = context_.step();

@@ -19,13 +19,12 @@ class DirectoryExchange {
     context_.answer(call, roles::response_with(names_.answer(context_.step(), ask)));
   }
 
-  void connected(PeerId hospital) { peers_[hospital] = Peer::unknown; }
+  void connected(PeerId hospital) { peers_[hospital] = Peer::idle; }
   void disconnected(PeerId hospital) { peers_.erase(hospital); }
   void on_response(PeerId from, const roles::NumberedResponse& response);
 
  private:
-  // An earlier release refuses the probe, and so stays `probed` until it connects again.
-  enum class Peer : std::uint8_t { unknown, probed, idle, asked };
+  enum class Peer : std::uint8_t { idle, asked };
 
   void begin_rounds();
   void ask_next();

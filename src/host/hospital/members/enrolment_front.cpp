@@ -138,8 +138,7 @@ void PartCollector::ask(const Shared& collection, HolderNumber holder, const Req
   } else {
     const auto found = std::ranges::find(hospitals_, hospital);
     peer = PeerId(static_cast<std::uint64_t>(found - hospitals_.begin()) + 1);
-    // A peer that is not connected counts as one of the first protocol.
-    if (found == hospitals_.end() || context_.transport().protocol(peer) < 2) return;
+    if (found == hospitals_.end() || !context_.transport().is_connected(peer)) return;
     context_.transport().send(peer, frame_of(Channel::request, roles::NumberedRequest{number, request}));
   }
   collection->awaited.insert(holder);

@@ -67,10 +67,8 @@ void RecordNewKeys::tick() {
   context_.after(std::chrono::milliseconds(500), [this] { tick(); });
 }
 
-void RecordNewKeys::on_response(PeerId from, const Identity& member, const roles::NumberedResponse& response) {
+void RecordNewKeys::on_response(const Identity& member, const roles::NumberedResponse& response) {
   Member& state = members_[member];
-  if (const auto* const probed = std::get_if<roles::ProtocolNumber>(&response.response); probed != nullptr && probed->number >= 4)
-    state.peer = from;
   if (response.number != retirements_request || !std::exchange(state.is_asked, false)) return;
   if (const auto page = roles::answer_to<roles::AskRetirements>(response.response)) return read(member, *page);
   state.told = 0;

@@ -18,13 +18,13 @@ class RecordNewKeys {
   void start();
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::AskRetirements& ask);
 
-  // Takes any answer of a member, among them that to the protocol probe.
-  void on_response(PeerId from, const Identity& member, const roles::NumberedResponse& response);
+  void on_response(const Identity& member, const roles::NumberedResponse& response);
+  void connected(const Identity& member, PeerId peer) { members_[member].peer = peer; }
   void disconnected(const Identity& member) { members_.erase(member); }
 
  private:
   struct Member {
-    std::optional<PeerId> peer{};  // once it has shown protocol 4
+    std::optional<PeerId> peer{};  // while it is connected
     std::uint64_t told = 0;  // the newest move of this hospital's that it has been told of
     std::uint64_t offered = 0;  // the newest of its own
     bool is_asked = false;

@@ -29,7 +29,7 @@ TEST_F(record_readmission, of_a_patient_without_her_keys_gives_her_all_records_a
 
   get<roles::Done>(hospital().identity(), order());
   get<roles::Done>(hospital().identity(), order());  // The clerk's program may ask twice.
-  EXPECT_EQ(get<roles::RecordList>(hospital().identity(), roles::AskRecordList{}).records.items.size(), 3U);
+  EXPECT_EQ(get<roles::RecordStatus>(hospital().identity(), roles::AskRecordStatus{}).records, 3U);
   ASSERT_TRUE(until([&] { return told_of(2).size() == 1; }));
   const auto words = told_of(2).front().emr->value;
   EXPECT_NE(std::string(words.begin(), words.end()).find("passport shown"), std::string::npos);
@@ -64,9 +64,9 @@ TEST_F(record_readmission, to_another_name_by_her_own_order_needs_the_wish_of_th
   get<roles::Done>(renamed, roles::Readmit{renamed, stranger, own.reason});
   EXPECT_EQ(refusal(patient(), own), name_of(Reject::readmission)) << "the new name wants somebody else's records";
   get<roles::Done>(renamed, own);
-  EXPECT_EQ(get<roles::RecordList>(hospital().identity(), roles::AskRecordList{}).records.items.size(), 1U) << "a wish orders nothing";
+  EXPECT_EQ(get<roles::RecordStatus>(hospital().identity(), roles::AskRecordStatus{}).records, 1U) << "a wish orders nothing";
   get<roles::Done>(patient(), own);
-  EXPECT_EQ(get<roles::RecordList>(hospital().identity(), roles::AskRecordList{}).records.items.size(), 2U) << "with its notice";
+  EXPECT_EQ(get<roles::RecordStatus>(hospital().identity(), roles::AskRecordStatus{}).records, 2U) << "with its notice";
 }
 
 TEST_F(record_readmission, leaves_the_pinned_agreement_until_she_confirms_another) {
@@ -85,7 +85,7 @@ TEST_F(record_readmission, leaves_the_pinned_agreement_until_she_confirms_anothe
 
 TEST_F(record_readmission, and_lists_are_the_desks_own) {
   visit();
-  EXPECT_EQ(refusal(patient(), roles::AskRecordList{}), name_of(Reject::caller_other));
+  EXPECT_EQ(refusal(patient(), roles::SearchRecords{}), name_of(Reject::caller_other));
   EXPECT_EQ(refusal(patient(), roles::DisputedRecords{{1}, {}}), name_of(Reject::request_unknown));
 }
 

@@ -1,6 +1,9 @@
-// Tests statuses, a hospital's emergency list, exclusions and a wallet's catch-up at the records port.
+// Tests statuses, exclusions and a wallet's catch-up at the records port.
 #include "host/hospital/records/choices.h"
 
+#include <set>
+
+#include "core/roles/catalogue_request.h"
 #include "core/roles/index_entries.h"
 #include "test/node/access_world.h"
 
@@ -23,19 +26,20 @@ class RecordHistoryTest : public AccessWorld {
     name_keyslot(keyslot);
     return keyslot_hash(keyslot);
   }
-  [[nodiscard]] SecretKey token_under(const Bytes32& slot) const { return roles::list_token(agreement_->factors(), slot); }
-
-  roles::AskEmergencyList list_request(const EmergencyRequester& asking, const SecretKey& token) {
-    return {sealed(asking.request()).request, roles::list_proof(token, asking.request())};
-  }
-  roles::EmergencyList list_of(const EmergencyRequester& asking, const Bytes32& slot) {
-    const auto answer = get<Answer>(guest().identity(), list_request(asking, token_under(slot)));
-    return decode<roles::EmergencyList>(asking.open_keyslot(guest().keys, answer).value().expose()).value();
-  }
-  static std::vector<TransactionHash> current_in(const roles::EmergencyList& list) {
-    std::vector<TransactionHash> all;
-    all.reserve(list.current.items.size());
-    for (const roles::ListedRecord& one : list.current.items) all.push_back(one.entry.htxm);
+  // Returns the records that the catalogue of a new emergency lists.
+  std::set<TransactionHash> listed_under(const Bytes32& slot) {
+    const EmergencyRequest unlock = guest_opening().request();
+    const roles::ShownRight right =
+        roles::EmergencyRight{unlock, roles::list_proof(roles::list_token(agreement_->factors(), slot), unlock)};
+    const roles::Party storing{hospital().keys.signing.verification_key(), hospital().sealing.public_key, hospital().identity()};
+    const auto asking =
+        roles::CatalogueRequester::begin(ppub(), guest().keys.signing, unlock.licence, storing,
+                                         {{right_id(right, guest().identity()), {}, right}}, NodeClock::wall(), world().rng);
+    const auto reply = get<roles::CatalogueReply>(guest().identity(), roles::AskCatalogue{asking.value().sealed()});
+    const roles::CatalogueAnswer answer = asking->open(ppub(), reply.answer).value();
+    std::set<TransactionHash> all;
+    for (const roles::CatalogueItem& one : std::get<roles::CataloguePage>(answer.results.items.at(0)).items.items)
+      all.insert(hash_of(one.terms.value()));
     return all;
   }
   roles::SetExclusion exclusion(const Bytes32& subject, bool is_excluded, std::uint64_t time) {
@@ -82,44 +86,6 @@ TEST_F(RecordHistoryTest, ConfirmsHeldAndErasedRecordsToTheirAuthor) {
   EXPECT_TRUE(states_for(doctor().identity(), {TransactionHash{7}}).empty());
 }
 
-TEST_F(RecordHistoryTest, ListsCurrentRecordsWithTokensThatRead) {
-  visit();
-  const auto kept = keep({text(1), text(2), text(3)});
-  const Bytes32 slot = enrol_and_name(1);
-  const TransactionHash correction = revise(kept[0], false);
-  revise(kept[1], true);
-
-  const roles::EmergencyList list = list_of(guest_opening(), slot);
-  EXPECT_EQ(current_in(list), (std::vector{correction, kept[2]}));
-  ASSERT_EQ(list.ended.items.size(), 2U);
-  EXPECT_EQ(list.ended.items[0].state, RecordState::withdrawn);
-  EXPECT_EQ(list.ended.items[1].corrected_by, correction);
-  const IndexEntry& newest = list.current.items.front().entry;
-  EXPECT_EQ(reason(read_by({newest.place}, {&newest.token})), "");
-
-  const SecretKey of_withdrawn = emergency_token(factors(3)[1], slot);
-  EXPECT_NE(reason(read_by({{1, 2}}, {&of_withdrawn})), "");
-}
-
-TEST_F(RecordHistoryTest, GivesNoListWithoutACommittedOpeningAndTheToken) {
-  visit();
-  keep({text(1)});
-  const Bytes32 first = enrol_and_name(1);
-  const Identity& reader = guest().identity();
-  EXPECT_EQ(refusal(reader, list_request(requester(guest(), scope({}), {1}), token_under(first))),
-            name_of(Reject::emergency_not_committed));
-  const EmergencyRequester asking = guest_opening();
-  EXPECT_EQ(refusal(reader, list_request(asking, SecretKey(Bytes32{9}))), name_of(Reject::emergency_marks));
-  EXPECT_NE(refusal(doctor().identity(), list_request(asking, token_under(first))), "") << "another doctor replays it";
-  EXPECT_TRUE(log().empty());
-
-  const Bytes32 second = enrol_and_name(2);
-  EXPECT_EQ(refusal(reader, list_request(asking, token_under(first))), name_of(Reject::emergency_marks));
-  EXPECT_EQ(list_of(asking, second).current.items.size(), 1U);
-  EXPECT_EQ(list_of(asking, second).current.items.size(), 1U);
-  EXPECT_EQ(log().size(), 1U) << "one opening, however often it lists";
-}
-
 TEST_F(RecordHistoryTest, AnExclusionCoversEveryVersionAndOutlastsARestart) {
   visit();
   const auto kept = keep({text(1), text(2)});
@@ -128,10 +94,7 @@ TEST_F(RecordHistoryTest, AnExclusionCoversEveryVersionAndOutlastsARestart) {
   const TransactionHash correction = revise(kept[0], false);
   restart();
 
-  const EmergencyRequester asking = guest_opening();
-  const roles::EmergencyList list = list_of(asking, slot);
-  EXPECT_EQ(current_in(list), std::vector{kept[1]});
-  EXPECT_TRUE(list.ended.items.empty());
+  EXPECT_EQ(listed_under(slot), std::set{kept[1]});
   const SecretKey token = emergency_token(factors(2)[0], slot);
   EXPECT_NE(reason(read_by({{1, 1}}, {&token})), "");
 
@@ -141,11 +104,11 @@ TEST_F(RecordHistoryTest, AnExclusionCoversEveryVersionAndOutlastsARestart) {
   EXPECT_EQ(refusal(patient(), exclusion(kept[0], true, UINT64_MAX)), name_of(Reject::request_time)) << "it could never be undone";
 
   get<roles::Done>(patient(), exclusion(kept[0], false, 1));
-  EXPECT_EQ(current_in(list_of(asking, slot)), std::vector{kept[1]}) << "an earlier choice is replayed";
+  EXPECT_EQ(listed_under(slot), std::set{kept[1]}) << "an earlier choice is replayed";
   get<roles::Done>(patient(), exclusion(kept[0], false, 3));
-  EXPECT_EQ(current_in(list_of(asking, slot)), (std::vector{correction, kept[1]}));
+  EXPECT_TRUE(listed_under(slot).contains(correction));
   get<roles::Done>(patient(), exclusion(roles::subject_of(hospital().identity()), true, 4));
-  EXPECT_TRUE(current_in(list_of(asking, slot)).empty());
+  EXPECT_TRUE(listed_under(slot).empty());
 }
 
 TEST_F(RecordHistoryTest, OnlyThePatientExcludes) {

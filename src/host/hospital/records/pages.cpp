@@ -89,7 +89,7 @@ roles::OwnPage read_own_page(RecordContext& context, std::span<const PagedRecord
 Checked<void> RecordPages::on(const RecordCall& call, const roles::AskOwnOrder& ask) {
   const auto give = [this, call, ask](bool /*is_analysed*/) {
     roles::WriteSet step = context_.step();
-    roles::set_loads_pages(step, call.caller, true);
+    roles::set_loads_pages(step, call.caller);
     roles::OwnOrder ranked = ranked_own_records(step, context_.self(), call.caller, ask);
     ranked.condition = {!context_.journal().outlives_disk(), roles::feed_silence(step, context_.now())};
     context_.commit(call, step, roles::response_with(std::move(ranked)));

@@ -98,7 +98,7 @@ TEST_F(OwnPagesTest, RecordsTakeOnlyAShareOfTheMailbox) {
   };
   constexpr std::uint64_t large = roles::RecordNotice::most_inline;
   EXPECT_EQ(mailed(400, large), 400U) << "an earlier wallet may have nothing but its mail";
-  roles::set_loads_pages(step, patient(), true);
+  roles::set_loads_pages(step, patient());
   EXPECT_EQ(mailed(400, large), 128U);
   record.terms.written = record.terms.written + 3'600'000;
   EXPECT_EQ(mailed(2, large), 1U);

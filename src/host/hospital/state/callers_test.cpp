@@ -71,7 +71,7 @@ TEST_F(RecordCallersTest, OnlyTheNodesOwnKeyAdministers) {
   for (TlsCredentials& credentials : second) {
     call_as(self, std::move(credentials));
     EXPECT_EQ(refusal(self, roles::AskToHandOver{htxm, 0}), other_);
-    EXPECT_EQ(refusal(self, roles::AskPatientNames{}), other_);
+    EXPECT_EQ(refusal(self, roles::SearchPatients{}), other_);
     EXPECT_EQ(refusal(self, roles::EraseRecord{htxm, {"no reason"}}), other_);
     EXPECT_EQ(refusal(self, roles::Readmit{patient(), patient(), {"no reason"}}), other_);
     EXPECT_EQ(refusal(self, roles::ResetPinKey{doctor().identity()}), other_);
@@ -166,7 +166,9 @@ TEST_F(RecordCallersTest, TheOldKeysSignTheirReplacement) {
 
   order.signature = {};
   call_as(patient(), signed_by(patients_key()));
-  EXPECT_EQ(refusal(patient(), order), "") << "as an earlier release gives the order";
+  EXPECT_EQ(refusal(patient(), order), other_) << "a certificate that the old keys signed does not count in its place";
+  order.signature = {roles::sign_replacement(ppub(), patients_key(), hospital().identity(), renamed, world().rng)};
+  EXPECT_EQ(refusal(patient(), order), "");
 }
 
 TEST_F(RecordCallersTest, NoPortConnectsAKeyThatIsKnownToBeAnother) {

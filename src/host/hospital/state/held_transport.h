@@ -17,7 +17,8 @@ class HeldTransport final : public Transport {
   }
   void pause(PeerId peer) override { inner_.pause(peer); }
   void resume(PeerId peer) override { inner_.resume(peer); }
-  [[nodiscard]] unsigned protocol(PeerId peer) const override { return inner_.protocol(peer); }
+  [[nodiscard]] bool is_connected(PeerId peer) override { return inner_.is_connected(peer); }
+  [[nodiscard]] bool is_outdated(PeerId peer) override { return inner_.is_outdated(peer); }
   [[nodiscard]] std::string network_of(PeerId peer) override { return inner_.network_of(peer); }
   [[nodiscard]] std::optional<CallerKey> key_of(PeerId peer) override { return inner_.key_of(peer); }
   void disconnect(PeerId peer) override { inner_.disconnect(peer); }

@@ -1,6 +1,5 @@
 // Tests the outline, ranked pages and stamps with files of many records.
 #include "core/roles/hospital/consent/hospital_sharing.h"
-#include "core/roles/hospital/consent/protocol_3_readers.h"
 #include "core/roles/hospital/consent/stamp_cache.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/state/name_changes.h"
@@ -167,14 +166,6 @@ TEST_F(LongFileTest, TheOutlineSaysWhatTheRecordsDoAndKeepsNothingErased) {
   erase(diagnosis);
   EXPECT_TRUE(PatientFile(step, hospital, patient).at({1, 1}).is_erased);
   for (const auto& [key, value] : step.writes()) EXPECT_FALSE(value && as_text(value->expose()).find("syphilis") != std::string::npos);
-}
-
-TEST_F(LongFileTest, AReleasedAgentsListHasTheOldestAllergy) {
-  store({allergy_to("Penicillin")}, {{{{"Allergy: Penicillin"}}}, {}, false});
-  while (bodies.size() <= EmergencyList::most) feed(256);
-  const EmergencyList list = emergency_list(step, hospital, patient, {});
-  EXPECT_FALSE(list.is_all);
-  EXPECT_EQ(list.current.items.at(0).entry.place, (RecordPlace{1, 1}));
 }
 
 TEST_F(LongFileTest, ARememberedStampCostsNoRowAndEndsWithEveryChange) {

@@ -3,11 +3,8 @@
 #include <set>
 
 #include "core/roles/hospital/consent/hospital_sharing.h"
-#include "core/roles/hospital/records/file_ranking.h"
-#include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/readers.h"
 #include "core/roles/hospital/state/plain_handlers.h"
-#include "core/roles/index_entries.h"
 #include "core/roles/logged_entry.h"
 
 namespace caduceus::roles {
@@ -31,29 +28,7 @@ void add_erased(const WriteSet& step, const Identity& hospital, const Identity& 
   }
 }
 
-ListedRecord listed(const HeldRecord& record, const Identity& hospital, const Bytes32& slot) {
-  return {{{emergency_keywords(record)}, hash_of(record.terms), hospital, record.place, emergency_token(record.factor, slot)},
-          record.media_type.value.starts_with("application/fhir+json")};
-}
-
 }  // namespace
-
-EmergencyList emergency_list(const WriteSet& step, const Identity& hospital, const Identity& patient, const Bytes32& slot) {
-  const PatientFile file(step, hospital, patient);
-  EmergencyList list;
-  for (const clinical::Ranked& ranked : rank_file(file, [&](std::size_t i) { return file.records()[i].is_for_emergencies(); })) {
-    const FileRecord& record = file.records()[ranked.record];
-    const bool is_listed = record.state == RecordState::current && !record.is_erased;
-    if ((is_listed ? list.current.items.size() : list.ended.items.size()) == EmergencyList::most) {
-      list.is_all = false;
-    } else if (is_listed) {
-      list.current.items.push_back(listed(step.get(held_records, record.htxm).value(), hospital, slot));
-    } else if (has_ended(record.state)) {
-      list.ended.items.push_back(file.revisions().status_of(record.terms));
-    }
-  }
-  return list;
-}
 
 std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskStatuses& ask) {
   constexpr std::size_t most_files = 4;  // a request is about one person, whose records may be moving to new keys
@@ -85,14 +60,6 @@ EndedRights ended_rights(const WriteSet& step, const Identity& hospital, const I
     if (seen.insert(right.first).second) add_erased(step, hospital, doctor, right.first, ended);
   }
   return ended;
-}
-
-Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request, const Bytes32& proof) {
-  for (const Bytes32& slot : slots) {
-    const Bytes32 expected = list_proof(list_token(visit.agreement.factors(), slot), request);
-    if (declassify(equal_in_constant_time(proof, expected)) != 0) return slot;
-  }
-  return reject(Reject::emergency_marks);
 }
 
 Checked<EndedRights> handle(const RequestContext& context, const AskEnded& request) {

@@ -1,5 +1,5 @@
-// Answers the doctors' programs of release 0.2.0, which speak protocol 3 and have no catalogues. They learn about records by AskStatuses,
-// AskEnded and AskEmergencyList (docs/protocol.md §17, "Programs without the catalogue").
+// Answers AskStatuses and AskEnded. An agent sends them for an emergency whose stored index has no entry for this hospital, and so gives it
+// no catalogue (docs/protocol.md §17, "Rights without the catalogue").
 #pragma once
 
 #include "core/roles/hospital/state/patient_rows.h"
@@ -13,12 +13,6 @@ namespace caduceus::roles {
                                                      const AskStatuses& ask);
 // Returns which of the grants are revoked, and which records are erased of those that this doctor has read or written.
 [[nodiscard]] EndedRights ended_rights(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskEnded& ask);
-
-// Returns the keyslot among `slots` under which the proof was made. Errors: Reject::emergency_marks.
-[[nodiscard]] Checked<Bytes32> slot_of_proof(const Visit& visit, std::span<const Bytes32> slots, const EmergencyRequest& request,
-                                             const Bytes32& proof);
-// Lists what an emergency may read, the best first, with tokens that are bound to this keyslot. Nothing in it tells of what is excluded.
-[[nodiscard]] EmergencyList emergency_list(const WriteSet& step, const Identity& hospital, const Identity& patient, const Bytes32& slot);
 
 // Adds the used grants of former representatives, so that the doctor's agent removes its copies.
 [[nodiscard]] EndedRights with_lapsed_grants(const WriteSet& step, const AskEnded& ask, EndedRights ended, Time now);

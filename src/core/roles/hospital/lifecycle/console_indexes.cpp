@@ -45,7 +45,7 @@ class ConsoleIndexer {
 
   bool index_names() {
     if (progress_.has_all_names) return true;
-    const PatientNames some = list_patient_names(step_, {progress_.last_named});
+    const PatientNames some = list_patient_names(step_, progress_.last_named);
     for (const NamePatient& one : some.patients.items) {
       step_.put(patients_by_birth, {one.name.born, one.patient}, Byte{0});
       progress_.last_named = one.patient;

@@ -292,7 +292,7 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
   bool is_desks_order = false;
   for (const Identity& one : before) {
     move_error_reports(step, one, patient);
-    if (loads_pages(step, one)) set_loads_pages(step, patient, true);
+    if (loads_pages(step, one)) set_loads_pages(step, patient);
     end_grants(step, one);
     end_notifications(step, one);
     end_links(step, one);
@@ -322,7 +322,7 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
   for (const TransactionHash& htxm : records) move_hold(step, htxm, patient, is_desks_order, now);
   if (records.empty()) return {};
   if (!before.empty()) redirect_notices(step, before, patient);
-  tell_again(step, patient, {});
+  tell_again(step, patient);
   return {};
 }
 

@@ -9,6 +9,7 @@
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/name_changes.h"
+#include "test/all_records.h"
 #include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 
@@ -64,10 +65,8 @@ struct readmission : testing::Test, HospitalTables {
     return kept;
   }
   [[nodiscard]] std::vector<RecordList::Record> records_of(const Identity& who) const {
-    std::vector<RecordList::Record> found;
-    for (const auto& one : list_records(read(), {}).records.items) {
-      if (one.patient == who) found.push_back(one);
-    }
+    std::vector<RecordList::Record> found = all_records_in(read());
+    std::erase_if(found, [&](const RecordList::Record& one) { return one.patient != who; });
     return found;
   }
 
@@ -209,21 +208,6 @@ TEST_F(readmission, says_in_both_languages_who_is_who) {
   for (const char* part : {"patient:n3w#1", "patient:p4t13nt#1", "hospital:st-mary#1", "passport shown", "服务台"}) {
     EXPECT_NE(text.find(part), std::string::npos) << part;
   }
-}
-
-// The clerk's list goes on where an answer ended.
-TEST_F(readmission, starts_from_a_list_of_all_records) {
-  deliver(3, 0);
-  deliver(2, 1);
-  const RecordList all = list_records(read(), {});
-  ASSERT_EQ(all.records.items.size(), 5U);
-  EXPECT_TRUE(all.is_all);
-  EXPECT_EQ(all.records.items[3].place, (RecordPlace{2, 1}));
-  EXPECT_EQ(all.records.items[3].title.value, "title");
-  const RecordList rest = list_records(read(), {std::pair(self, RecordPlace{1, 2})});
-  ASSERT_EQ(rest.records.items.size(), 3U);
-  EXPECT_EQ(rest.records.items[0].place, (RecordPlace{1, 3}));
-  EXPECT_TRUE(list_records(read(), {std::pair(self, RecordPlace{2, 2})}).records.items.empty());
 }
 
 TEST_F(readmission, that_she_orders_herself_yields_to_the_desk_and_is_given_once) {

@@ -8,6 +8,7 @@
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/patient_rows.h"
 #include "core/roles/messages/request_list.h"
+#include "test/all_records.h"
 #include "test/counting_tables.h"
 
 namespace caduceus::roles {
@@ -104,7 +105,7 @@ TEST(register_search, pages_equal_the_filtered_list_after_changes_during_the_bui
     });
   }
   h.build();
-  auto listed = list_records(WriteSet(h.tables), {}).records.items;
+  auto listed = all_records_in(WriteSet(h.tables));
   std::ranges::stable_sort(listed, std::greater(), &RecordList::Record::written);
   for (SearchRecords search : std::vector<SearchRecords>{{},
                                                          {.patient = {"a"}},

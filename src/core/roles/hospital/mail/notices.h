@@ -22,7 +22,7 @@ struct NewNote {
   static auto fields(auto& self, auto visit) { return visit(self.htxm); }
 };
 
-// A record that a doctor has read was corrected or withdrawn. This notice is addressed to that doctor.
+// Only stores of 0.4.0 and earlier have this notice to a doctor. It is dropped, because the doctor's next refresh brings the status.
 struct NewStatus {
   TransactionHash htxm{};
   static auto fields(auto& self, auto visit) { return visit(self.htxm); }

@@ -74,11 +74,11 @@ Checked<void> name_patient(WriteSet& step, const NamePatient& order, Time now) {
   return {};
 }
 
-PatientNames list_patient_names(const WriteSet& step, const AskPatientNames& ask) {
+PatientNames list_patient_names(const WriteSet& step, const std::optional<Identity>& after) {
   PatientNames found;
-  const Bytes first = ask.after ? encode(*ask.after) : Bytes();
+  const Bytes first = after ? encode(*after) : Bytes();
   step.for_each_from(names_of_patients, {}, first, [&](const Identity& patient, PatientName name) {
-    if (ask.after == patient) return true;
+    if (after == patient) return true;
     found.is_all = found.patients.items.size() < PatientNames::most;
     if (found.is_all) found.patients.items.push_back({patient, std::move(name)});
     return found.is_all;
@@ -86,11 +86,7 @@ PatientNames list_patient_names(const WriteSet& step, const AskPatientNames& ask
   return found;
 }
 
-void tell_again(WriteSet& step, const Identity& patient, std::span<const std::uint64_t> waiting) {
-  std::set<Bytes> under_way;
-  for (const std::uint64_t number : waiting) {
-    if (const auto notice = step.get(notices, number)) under_way.insert(encode(*notice));
-  }
+void tell_again(WriteSet& step, const Identity& patient) {
   std::vector<TransactionHash> records;
   step.for_each_under(records_by_place, encode(patient), [&](const auto& /*place*/, const TransactionHash& htxm) {
     records.push_back(htxm);
@@ -98,19 +94,13 @@ void tell_again(WriteSet& step, const Identity& patient, std::span<const std::ui
   });
   const std::size_t most = loads_pages(step, patient) ? least_mailed_records : records.size();
   for (const TransactionHash& htxm : std::span(records).last(std::min(records.size(), most))) {
-    for (const Notice& notice : notices_about(step, patient, htxm)) {
-      if (!under_way.contains(encode(notice))) notify(step, notice);
-    }
+    for (const Notice& notice : notices_about(step, patient, htxm)) notify(step, notice);
   }
 }
 
 Checked<Done> handle(const RequestContext& context, const NamePatient& request) {
   TRY_VOID(name_patient(context.step, request, context.now));
   return Done{};
-}
-
-Checked<PatientNames> handle(const RequestContext& context, const AskPatientNames& request) {
-  return list_patient_names(context.step, request);
 }
 
 }  // namespace caduceus::roles

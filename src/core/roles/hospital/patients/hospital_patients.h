@@ -27,9 +27,10 @@ inline constexpr Table<Identity, Identity> med_accounts{hospital_table::med_acco
 // Errors: Reject::patient_name, as check(), and if the identity is no patient's.
 [[nodiscard]] Checked<void> name_patient(WriteSet& step, const NamePatient& order, Time now);
 
-[[nodiscard]] PatientNames list_patient_names(const WriteSet& step, const AskPatientNames& ask);
+// Lists the names of the patients after this one.
+[[nodiscard]] PatientNames list_patient_names(const WriteSet& step, const std::optional<Identity>& after);
 
-// Anew: of each of her records here that it came, or that it was erased. Not what she will be told anyhow: `waiting` are the numbers of her notices.
-void tell_again(WriteSet& step, const Identity& patient, std::span<const std::uint64_t> waiting);
+// Anew: of each of her records here that it came, or that it was erased.
+void tell_again(WriteSet& step, const Identity& patient);
 
 }  // namespace caduceus::roles

@@ -46,7 +46,7 @@ TEST_F(hospital_patient_names, are_listed_in_parts) {
   const PatientNames first = list_patient_names(step, {});
   ASSERT_EQ(first.patients.items.size(), PatientNames::most);
   EXPECT_FALSE(first.is_all);
-  const PatientNames rest = list_patient_names(step, {first.patients.items.back().patient});
+  const PatientNames rest = list_patient_names(step, first.patients.items.back().patient);
   ASSERT_EQ(rest.patients.items.size(), 1U);
   EXPECT_TRUE(rest.is_all);
   EXPECT_EQ(rest.patients.items.front().patient, patient(std::to_string(10'000 + PatientNames::most)));

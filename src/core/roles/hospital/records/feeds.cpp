@@ -41,7 +41,7 @@ void journal_feed_events(WriteSet& step, const FeedName& source, const FeedEvent
 
 void count_feed(WriteSet& step, const WriteFeed& news, Time now) {
   const IntakeCounts& more = news.write.counts;
-  const bool has_room = step.get(intake_counts, more.source) || intake_sources(step).items.size() < most_counted_senders;
+  const bool has_room = step.get(intake_counts, more.source) || intake_sources(step).size() < most_counted_senders;
   Feed feed = feed_named(step, has_room ? more.source : FeedName{"(others)"});
   feed.counts.written += more.written;
   feed.counts.repeated += more.repeated;
@@ -56,18 +56,18 @@ void count_feed(WriteSet& step, const WriteFeed& news, Time now) {
   journal_feed_events(step, feed.counts.source, news.events, now);
 }
 
-IntakeSources intake_sources(const WriteSet& step) {
-  IntakeSources all;
+std::vector<IntakeCounts> intake_sources(const WriteSet& step) {
+  std::vector<IntakeCounts> all;
   step.for_each_under(intake_counts, {}, [&](const auto& /*source*/, const IntakeCounts& counts) {
-    all.items.push_back(counts);
-    return all.items.size() < ListIntakeSources::most;
+    all.push_back(counts);
+    return all.size() < most_intake_sources;
   });
   return all;
 }
 
 Feeds all_feeds(const WriteSet& step) {
   Feeds all;
-  std::ranges::transform(intake_sources(step).items, std::back_inserter(all.items),
+  std::ranges::transform(intake_sources(step), std::back_inserter(all.items),
                          [&](const IntakeCounts& one) { return Feed{one, step.get(feed_states, one.source).value_or(FeedState{})}; });
   return all;
 }
@@ -85,8 +85,6 @@ std::optional<FeedSilence> feed_silence(const WriteSet& step, Time now) {
   }
   return worst;
 }
-
-Checked<IntakeSources> handle(const RequestContext& context, const ListIntakeSources& /*request*/) { return intake_sources(context.step); }
 
 Checked<Feeds> handle(const RequestContext& context, const ListFeeds& /*request*/) { return all_feeds(context.step); }
 

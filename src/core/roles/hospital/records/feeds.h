@@ -12,7 +12,7 @@ constexpr std::size_t most_counted_senders = 256;
 
 void count_feed(WriteSet& step, const WriteFeed& news, Time now);
 
-[[nodiscard]] IntakeSources intake_sources(const WriteSet& step);
+[[nodiscard]] std::vector<IntakeCounts> intake_sources(const WriteSet& step);
 [[nodiscard]] Feeds all_feeds(const WriteSet& step);
 // Returns the longest outage of a sender, or else the longest other silence beyond its limit.
 [[nodiscard]] std::optional<FeedSilence> feed_silence(const WriteSet& step, Time now);

@@ -31,13 +31,12 @@ std::vector<Text<1, 64>> emergency_keywords(const HeldRecord& record) {
   return index_keywords(record.title.value, record.terms.written, words, keyword_room);
 }
 
-std::optional<LogEntry> record_listing(WriteSet& step, const EmergencyRequest& request, Time now) {
+void record_listing(WriteSet& step, const EmergencyRequest& request, Time now) {
   const TransactionHash& htxu = request.htxu;
-  if (step.get(listed_emergencies, htxu) || step.get(comparison_attempts, htxu) || step.get(emergency_memories, htxu)) return std::nullopt;
+  if (step.get(listed_emergencies, htxu) || step.get(comparison_attempts, htxu) || step.get(emergency_memories, htxu)) return;
   step.put(listed_emergencies, htxu, Byte{1});
-  LogEntry entry = AccessLog(step).add(request.scope.patient, request, now);
+  const LogEntry entry = AccessLog(step).add(request.scope.patient, request, now);
   announce(step, {request.scope.patient, NewAccess{entry.number}}, NotificationKind::emergency);
-  return entry;
 }
 
 Checked<void> keep_exclusion(WriteSet& step, const Identity& patient, const Exclusion& exclusion) {
@@ -110,7 +109,7 @@ std::vector<Notice> notices_about(const WriteSet& step, const Identity& patient,
 }
 
 Checked<History> handle(const RequestContext& context, const AskHistory& request) {
-  if (loads_pages(context.step, context.caller)) set_loads_pages(context.step, context.caller, true);
+  if (loads_pages(context.step, context.caller)) set_loads_pages(context.step, context.caller);
   return history_of(context.step, context.caller, request);
 }
 

@@ -24,7 +24,7 @@ void note_file_change(WriteSet& step, const Identity& patient);
 // Returns the words by which an emergency finds a record.
 [[nodiscard]] std::vector<Text<1, 64>> emergency_keywords(const HeldRecord& record);
 // Logs that the list was given, unless this opening is in the log already. A list is no guess at a scan, so R21 does not count it.
-std::optional<LogEntry> record_listing(WriteSet& step, const EmergencyRequest& request, Time now);
+void record_listing(WriteSet& step, const EmergencyRequest& request, Time now);
 
 // Keeps a choice unless there is a later one. REQUIRES: the patient's signature was verified. Errors: Reject::too_long.
 [[nodiscard]] Checked<void> keep_exclusion(WriteSet& step, const Identity& patient, const Exclusion& exclusion);

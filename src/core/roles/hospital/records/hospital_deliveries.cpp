@@ -8,7 +8,6 @@
 #include "core/roles/hospital/records/hospital_publishing.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/hospital/records/mail_limit.h"
-#include "core/roles/hospital/records/readers.h"
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/patient_rows.h"
@@ -115,7 +114,6 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
         mail_record(step, htxm, held);
       }
     }
-    if (one.note.replaces) notify_readers(step, parties.hospital, *one.note.replaces);
     bytes += one.upload.size;
   }
   if (mailed_for_batch) mail_record(step, *mailed_for_batch, step.get(held_records, *mailed_for_batch).value());

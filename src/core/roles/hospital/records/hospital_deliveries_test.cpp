@@ -43,11 +43,11 @@ TEST_F(HospitalNotes, a_note_is_kept_with_its_record_and_told_until_the_record_i
   EXPECT_EQ(held.note.value->keywords.items.front().value, "asthma");
   EXPECT_FALSE(must(record_at(read(), patient.signing.identity, {2, 1})).second.note.value) << "an empty one is none";
   EXPECT_EQ(told(), 1U);
-  step([&](WriteSet& writes) { tell_again(writes, patient.signing.identity, {}); });
+  step([&](WriteSet& writes) { tell_again(writes, patient.signing.identity); });
   EXPECT_EQ(told(), 2U);
   step([&](WriteSet& writes) { record_erasure(writes, sign_erasure(ppub, hospital.signing, at({1, 1}), now, "order", rng)); });
   EXPECT_FALSE(read().get(held_records, at({1, 1}))->note.value);
-  step([&](WriteSet& writes) { tell_again(writes, patient.signing.identity, {}); });
+  step([&](WriteSet& writes) { tell_again(writes, patient.signing.identity); });
   EXPECT_EQ(told(), 2U);
 }
 

@@ -22,8 +22,6 @@ bool is_older(const Blob<0, 65'536>& proof, Time asked) {
   return bundled->bundle.closed + request_window <= asked;
 }
 
-constexpr std::size_t most_listed = 1024;
-
 }  // namespace
 
 Checked<std::pair<TransactionHash, HeldRecord>> record_at(const WriteSet& step, const Identity& patient, const RecordPlace& place) {
@@ -53,25 +51,6 @@ Checked<void> check_any_is_here(const RecordsAsked& records) {
   if (std::ranges::any_of(records, is_here)) return {};
   const bool was_here = std::ranges::any_of(records, [](const auto& one) { return one.first != TransactionHash{}; });
   return reject(was_here ? Reject::record_erased : Reject::record_unknown);
-}
-
-RecordList list_records(const WriteSet& step, const AskRecordList& ask) {
-  std::vector<std::pair<std::pair<Identity, RecordPlace>, TransactionHash>> found;
-  RecordList list;
-  const Bytes first = ask.after ? encode(*ask.after) : Bytes();
-  step.for_each_from(records_by_place, {}, first, [&](const auto& place, const TransactionHash& htxm) {
-    if (ask.after == place) return true;
-    list.is_all = found.size() < most_listed;
-    if (list.is_all) found.emplace_back(place, htxm);
-    return list.is_all;
-  });
-  for (const auto& [place, htxm] : found) {
-    auto held = step.get(held_records, htxm);
-    CHECK(held.has_value());
-    list.records.items.push_back({place.first, place.second, htxm, held->terms.doctor, held->terms.written,
-                                  title_for_staff(step, htxm, *held), held->size, held->is_erased});
-  }
-  return list;
 }
 
 Checked<std::optional<Bytes32>> body_to_erase(const WriteSet& step, const TransactionHash& htxm) {
@@ -114,8 +93,6 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   // Of a record that waits for her first visit she is told then.
   if (!waits && !is_held(step, receipt.htxm)) notify(step, {record->patient, receipt});
 }
-
-Checked<RecordList> handle(const RequestContext& context, const AskRecordList& request) { return list_records(context.step, request); }
 
 Identity desk() { return {Role::doctor, {"desk"}, 1}; }
 

@@ -51,10 +51,6 @@ using RecordsAsked = std::vector<std::pair<TransactionHash, HeldRecord>>;
 // Checks that something can be given. Errors: record_erased, record_unknown when there is none of these records.
 [[nodiscard]] Checked<void> check_any_is_here(const RecordsAsked& records);
 
-// Lists what a hospital keeps, for the clerk at its desk: whose records, by which doctor, of which day.
-// Returns the next records by patient and place, as many as one answer may have.
-[[nodiscard]] RecordList list_records(const WriteSet& step, const AskRecordList& ask);
-
 // Table 29.
 inline constexpr Table<TransactionHash, ErasureReceipt> erasure_receipts{hospital_table::erasure_receipts};
 

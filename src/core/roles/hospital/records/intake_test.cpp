@@ -69,7 +69,7 @@ TEST_F(HospitalIntakeTest, ARowsRecordIsCorrectedAndThenWithdrawn) {
 TEST_F(HospitalIntakeTest, AnImportMailsOneRecordOfABatchOnlyToAWalletThatLoadsPages) {
   is_import = true;
   EXPECT_EQ(mailed_of(10).size(), 10U) << "an earlier wallet may have nothing but its mail";
-  step([&](WriteSet& writes) { set_loads_pages(writes, owner, true); });
+  step([&](WriteSet& writes) { set_loads_pages(writes, owner); });
   EXPECT_EQ(mailed_of(10), std::vector{10U});
   EXPECT_EQ(mailed_of(100), std::vector{100U});
   is_import = false;
@@ -79,7 +79,7 @@ TEST_F(HospitalIntakeTest, AnImportMailsOneRecordOfABatchOnlyToAWalletThatLoadsP
 TEST_F(HospitalIntakeTest, AnImportNeverMailsAHeldRecordForItsBatch) {
   is_import = true;
   held_key = key;
-  step([&](WriteSet& writes) { set_loads_pages(writes, owner, true); });
+  step([&](WriteSet& writes) { set_loads_pages(writes, owner); });
   EXPECT_EQ(mailed_of(10), std::vector{9U});
   EXPECT_TRUE(mailed_of(1).empty());
 }

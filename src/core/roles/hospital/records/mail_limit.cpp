@@ -42,10 +42,9 @@ bool admit_to_mail(WriteSet& step, const HeldRecord& record) {
 
 bool loads_pages(const WriteSet& step, const Identity& patient) { return step.get(mailed_records, patient).has_value(); }
 
-void set_loads_pages(WriteSet& step, const Identity& patient, bool does) {
+void set_loads_pages(WriteSet& step, const Identity& patient) {
   const auto before = step.get(mailed_records, patient);
-  if (!does && before) step.erase(mailed_records, patient);
-  if (does && (!before || before->count > 0)) step.put(mailed_records, patient, MailedRecords{});
+  if (!before || before->count > 0) step.put(mailed_records, patient, MailedRecords{});
 }
 
 bool is_left_to_pages(const WriteSet& step, std::uint64_t notice) {

@@ -8,7 +8,7 @@ namespace caduceus::roles {
 
 [[nodiscard]] bool loads_pages(const WriteSet& step, const Identity& patient);
 // Also begins the count anew.
-void set_loads_pages(WriteSet& step, const Identity& patient, bool does);
+void set_loads_pages(WriteSet& step, const Identity& patient);
 
 // Says whether a notice for which the mailbox has no room is dropped, so that it holds up no news of an emergency.
 [[nodiscard]] bool is_left_to_pages(const WriteSet& step, std::uint64_t notice);

@@ -1,6 +1,5 @@
 #include "core/roles/hospital/records/readers.h"
 
-#include "core/roles/hospital/mail/notices.h"
 #include "core/roles/hospital/records/opaque_log.h"
 #include "core/roles/logged_entry.h"
 
@@ -37,15 +36,6 @@ std::set<Identity> readers_of(const HeldRecord& record, const Readings& readings
     if (time == Time(0) || time < until) all.insert(doctor);
   }
   return all;
-}
-
-void notify_readers(WriteSet& step, const Identity& hospital, const TransactionHash& htxm) {
-  const auto record = step.get(held_records, htxm);
-  CHECK(record.has_value());
-  const Readings readings = readings_of(step, record->patient);
-  if (!readings.contains(record->place)) return;
-  for (const Identity& doctor : readers_of(*record, readings, PatientFile(step, hospital, record->patient, PatientFile::Facts::skipped)))
-    notify(step, {doctor, NewStatus{htxm}});
 }
 
 }  // namespace caduceus::roles

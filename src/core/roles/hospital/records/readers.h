@@ -1,4 +1,4 @@
-// Finds in the access log who has read a record, and tells them when it is corrected or withdrawn (docs/protocol.md §5).
+// Finds in the access log who has read a record, and so may ask for its status (docs/protocol.md §5).
 #pragma once
 
 #include "core/roles/hospital/records/patient_file.h"
@@ -12,8 +12,5 @@ using Readings = std::map<RecordPlace, std::map<Identity, Time>>;
 
 // Leaves out whoever named the record in an emergency after it was excluded, and so was not given it.
 [[nodiscard]] std::set<Identity> readers_of(const HeldRecord& record, const Readings& readings, const PatientFile& file);
-
-// Has everybody who asked for this record told that it was corrected or withdrawn.
-void notify_readers(WriteSet& step, const Identity& hospital, const TransactionHash& htxm);
 
 }  // namespace caduceus::roles
