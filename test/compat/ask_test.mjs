@@ -1,14 +1,13 @@
-// Today's doctor asks for all hospitals, and released wallets and agents answer. From 0.2.0, a released wallet answers in full, and a
-// released doctor's program takes a request that is passed on. In 0.1.0 the wallet shows the request, the program survives, and the doctor
-// is told what did not work. The hospitals run the release, too, unless that is outdated.
-//   node ask_test.mjs BUILD RELEASE
+// Today's doctor asks for all hospitals, in a network of the last release. A released wallet answers in full, and a released doctor's
+// program takes a request that is passed on.
+//   node ask_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, runAndReset } from '../../tools/devnet/world.mjs';
-import { isOutdated, unpackRelease, upgradeTogether } from './releases.mjs';
+import { lastRelease, unpackRelease } from './releases.mjs';
 
-const options = unpackRelease(process.argv[3]);
+const options = unpackRelease(lastRelease);
 const released = new Devnet(options);
 const today = new Devnet({ ...options, build: resolve(process.argv[2]) });
 const doctor = (...args) => today.of('dr-okafor', 'doctor', ...args);
@@ -32,18 +31,6 @@ async function answerInFull(net, question) {
   assert.deepEqual([state, gap], ['granted', '']);
 }
 
-async function legacyProgramsAnswerInPart() {
-  const { question } = await ask();
-  const request = await requestInReleasedWallet(question);
-  assert.match(request.words, /all your hospitals: allergies/);
-  await released.of('pat-a', 'patient', 'grant', '--question', question, '--records', '1.1', '--hours', '1');
-  assert.match((await rowOf('questions', question)).gap, /older version/);
-
-  const passed = await passOn();
-  await released.of('dr-chen', 'doctor', 'sync');
-  assert.match((await rowOf('passed_on', passed.question)).sentence, /has not received/);
-}
-
 async function releasedProgramsAnswerInFull() {
   const { question } = await ask('--topics', 'all');
   await requestInReleasedWallet(question);
@@ -61,8 +48,7 @@ async function releasedProgramsAnswerInFull() {
 
 await runAndReset(released, async () => {
   await released.up();
-  if (isOutdated(process.argv[3])) await upgradeTogether(today);
-  await (released.isLegacy ? legacyProgramsAnswerInPart() : releasedProgramsAnswerInFull());
+  await releasedProgramsAnswerInFull();
 
   // An upgraded wallet answers in full.
   const { question } = await ask('--topics', 'all');

@@ -1,15 +1,14 @@
-// Consent between the wallets and agents of release 3e897c2 and today's, at upgraded hospitals. A grant follows only where wallet and
-// doctor are both new. Every other pair shares the chosen records, and learns of a withdrawal. An outage loses nobody's mail. Death stops
-// released readers, and leaving takes a hospital's records out of a chart.
+// Consent between the wallets and agents of the last release and today's, at upgraded hospitals. Every pair gets a grant that follows, and
+// learns of a withdrawal. An outage loses nobody's mail. Death stops released readers, and leaving takes a hospital's records out of a chart.
 //   node consent_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, runAndReset } from '../../tools/devnet/world.mjs';
 import { consent, fetchAll, namesOf } from '../e2e/consents.mjs';
-import { unpackRelease, upgradeTogether, waitUntilCaughtUp } from './releases.mjs';
+import { lastRelease, unpackRelease, upgradeTogether, waitUntilCaughtUp } from './releases.mjs';
 
-const options = unpackRelease('3e897c2');
+const options = unpackRelease(lastRelease);
 const released = new Devnet(options);
 const today = new Devnet({ ...options, build: resolve(process.argv[2]) });
 const card = ['--patient', today.path('ida', 'card')];
@@ -19,7 +18,11 @@ const write = (who, substance) => released.of(who, 'doctor', 'allergy', ...card,
 async function expectAllergies(net, who, expected) {
   const { summary } = await net.of(who, 'doctor', 'chart', ...card);
   assert.deepEqual(namesOf(summary.allergies), expected, who);
-  return summary;
+}
+
+async function expectOfBothReaders(expected) {
+  await expectAllergies(today, newReader, expected);
+  await expectAllergies(released, oldReader, expected);
 }
 
 async function outages() {
@@ -27,7 +30,7 @@ async function outages() {
   const requests = async () => (await today.of('ida', 'patient', 'requests')).requests.map((one) => one.question);
   await today.daemon('h1').stop();
   const [ofNew, ofOld] = [await ask(today, newReader), await ask(released, oldReader)];
-  assert.deepEqual(await requests(), [ofNew]);
+  assert.deepEqual((await requests()).sort(), [ofNew, ofOld].sort());
   await today.start('h1');
   await waitUntilCaughtUp(today, 'h1');
   await released.of(oldReader, 'doctor', 'sync');
@@ -35,7 +38,7 @@ async function outages() {
   assert.deepEqual((await requests()).sort(), [ofNew, ofOld].sort());
 
   await today.daemon('h3').stop();
-  assert.equal((await today.of('ida', 'patient', 'deny', ofOld)).sent, false, 'a released agent polls no fallback');
+  await today.of('ida', 'patient', 'deny', ofOld);
   await today.start('h3');
   await eventually('the old reader has the answer', async () => {
     await today.of('ida', 'patient', 'sync');
@@ -68,27 +71,24 @@ await runAndReset(released, async () => {
   await write(atH1, 'Latex');
   await write(atH2, 'Iodine');
 
-  await fetchAll(today, newReader, await consent(today, newReader, 'ida', { wallet: released }));
-  await fetchAll(released, oldReader, await consent(released, oldReader, 'ida', { wallet: today, options: ['--follow'] }));
+  // Each wallet gives its consent to the other release's agent.
+  for (const [agent, reader, wallet] of [
+    [today, newReader, released],
+    [released, oldReader, today],
+  ]) {
+    const grants = await consent(agent, reader, 'ida', { wallet, options: ['--follow'] });
+    const following = grants.filter((one) => one.follows.length > 0).map((one) => one.hospital.match(/h\d/)[0]);
+    assert.deepEqual(following.sort(), ['h1', 'h2']);
+  }
   await write(atH1, 'Codeine');
-  const { cutoff } = await expectAllergies(today, newReader, ['Iodine', 'Latex']);
-  assert.match(cutoff.text, /Records after/);
-
-  const grants = await consent(today, newReader, 'ida', { options: ['--follow'] });
-  assert.deepEqual(grants.map((one) => [one.hospital.match(/h\d/)[0], one.follows.length > 0]).sort(), [
-    ['h1', true],
-    ['h2', true],
-  ]);
   await write(atH1, 'Penicillin');
   await write(atH2, 'Aspirin');
-  await expectAllergies(today, newReader, ['Aspirin', 'Codeine', 'Iodine', 'Latex', 'Penicillin']);
-  await expectAllergies(released, oldReader, ['Iodine', 'Latex']);
+  await expectOfBothReaders(['Aspirin', 'Codeine', 'Iodine', 'Latex', 'Penicillin']);
 
   for (const who of [atH1, atH2]) await released.of(who, 'doctor', 'withdraw', ...card, '--record', '1.1', '--reason', 'in error');
-  await expectAllergies(today, newReader, ['Aspirin', 'Codeine', 'Penicillin']);
-  await expectAllergies(released, oldReader, []);
+  await expectOfBothReaders(['Aspirin', 'Codeine', 'Penicillin']);
   const { accesses } = await today.of('ida', 'patient', 'accesses');
-  assert(accesses.length >= 5 && accesses.every((one) => !one.concern), JSON.stringify(accesses));
+  assert(accesses.length >= 4 && accesses.every((one) => !one.concern), JSON.stringify(accesses));
   await outages();
   await deathAndLeaving();
 });

@@ -1,5 +1,5 @@
-// A history of several pages that release 3e897c2 has stored. After the hospitals' upgrade, today's agent and wallet read all of it, and so
-// do the released ones. A card that today's wallet renews opens for both agents.
+// A history of several pages that release 3e897c2 has stored. After the hospitals' upgrade, today's agent and wallet read all of it, also
+// with a card that today's wallet has renewed.
 //   node history_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -22,13 +22,6 @@ function todaysAgentReads(doctor) {
     await app.firstScreen(loading, records);
     await app.wholeChart(loading, records);
   });
-}
-
-async function releasedAgentReads(doctor) {
-  const emergency = (...args) => released.of(doctor, 'doctor', 'emergency', ...args, ...released.withPin);
-  const opened = await emergency('open', '--card', card, '--reason', '1');
-  const read = await emergency('read', '--case', opened.case, '--all', '--out', today.path('read'));
-  assert.deepEqual([read.records.length, hasOldestAllergy(read.summary)], [records, true]);
 }
 
 async function recovers(net, wallet) {
@@ -55,7 +48,5 @@ await runAndReset(released, async () => {
   await recovers(today, 'new-wallet');
   await eventually('h1 has short proofs', () => today.daemon('h1').errors.includes('have short proofs'));
   await today.of('new-wallet', 'patient', 'emergency', 'card', '--renew', '--out', card);
-  await releasedAgentReads('dr-garcia');
   await todaysAgentReads('dr-okafor');
-  await recovers(released, 'released-wallet');
 });

@@ -74,3 +74,13 @@ oldWallets.cdfc479 = {
     await tab.lastCall('name');
   },
 };
+
+oldWallets['60a13e8'] = {
+  ...oldWallets.cdfc479,
+  async answer(tab, title) {
+    await tab.follow('Answer');
+    await tab.press('Choose records');
+    await tab.page.getByRole('checkbox', { name: title }).check();
+    await tab.press('Share these records');
+  },
+};

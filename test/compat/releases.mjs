@@ -19,16 +19,11 @@ export const releases = {
   '4e68490': { version: '0.1.0', commit: '4e68490', level: 2 },
   '3e897c2': { version: '0.2.0', commit: '3e897c2f', level: 3 },
   cdfc479: { version: '0.3.0', commit: 'cdfc479b', level: 4 },
+  '60a13e8': { version: '0.4.0', commit: '60a13e89', level: 4 },
 };
 
-/** The oldest release whose hospitals today's program works with. Its own program works with the hospitals of all earlier ones. */
-export const oldestSupported = 'cdfc479';
-
-/** Says whether today's program refuses the hospitals of a release. */
-export const isOutdated = (release) => releases[release].level < releases[oldestSupported].level;
-
-/** Returns the words by which today's program refuses a hospital. */
-export const refusalOf = (hospital) => `hospital:${hospital}#1 runs an earlier release, and must be upgraded to 0.3.0 or later`;
+/** The only release whose programs work together with today's. */
+export const lastRelease = '60a13e8';
 
 /** Says whether a release is one of the two 0.1.0, which lack PINs, names, record lists and requests for all hospitals. */
 const isLegacy = (release) => releases[release].version === '0.1.0';
@@ -85,23 +80,22 @@ export const programOf = (release, dir) => unpackProgram(release, findPackage(re
 
 /**
  * Unpacks a release's network and program into a new temporary folder, and gives the network ports of its own. Exits with status 77 if
- * a program is missing or cannot run on this machine. Every process that starts afterwards runs at the archive's date.
+ * the program is missing or cannot run on this machine. Every process that starts afterwards runs at the archive's date.
  * @param {string} release a key of `releases`
- * @param {string} [later] a second release, whose program is then in `laterBuild`
- * @returns {{ dir: string, build: string, laterBuild?: string, port: number, isLegacy: boolean }} the options of a Devnet, whose
+ * @returns {{ dir: string, build: string, port: number, isLegacy: boolean }} the options of a Devnet, whose
  *   reset() removes all of it
  */
-export function unpackRelease(release, later) {
+export function unpackRelease(release) {
   assert(Object.hasOwn(releases, release), `RELEASE must be one of: ${Object.keys(releases).join(', ')}`);
-  const packages = (later ? [release, later] : [release]).map((name) => [name, findPackage(name)]);
+  const deb = findPackage(release);
   const dir = mkdtempSync(join(tmpdir(), `release-${release}-`));
-  const [build, laterBuild] = packages.map(([name, deb]) => unpackProgram(name, deb, dir));
+  const build = unpackProgram(release, deb, dir);
   const archive = join(here, release, 'net.tar.zst');
   execFileSync('tar', ['-C', dir, '--strip-components=1', '--use-compress-program=unzstd', '-xf', archive]);
   const port = portsOfMyOwn();
   movePorts(dir, port);
   setChildrenClock(Date.parse(readFileSync(join(here, release, 'date'), 'utf8').trim()));
-  return { dir, build, laterBuild, port, isLegacy: isLegacy(release) };
+  return { dir, build, port, isLegacy: isLegacy(release) };
 }
 
 /**
@@ -121,11 +115,12 @@ export async function waitUntilCaughtUp(net, name) {
 }
 
 /**
- * Stops all hospitals, and then starts them with the program of `net`.
+ * Stops all hospitals and miners, and then starts them with the program of `net`.
  * @param {import('../../tools/devnet/world.mjs').Devnet} net
  */
 export async function upgradeTogether(net) {
-  for (const name of hospitals) await net.daemon(name).stop();
-  for (const name of hospitals) await net.start(name);
+  const nodes = [...hospitals, ...net.miners];
+  for (const name of nodes) await net.daemon(name).stop();
+  for (const name of nodes) await net.start(name);
   for (const name of hospitals) await waitUntilCaughtUp(net, name);
 }

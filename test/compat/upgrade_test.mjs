@@ -1,21 +1,23 @@
-// The upgrades of docs/operate/upgrading.md, in a network that an earlier release made. Hospitals of 0.3.0 are upgraded one at a time while SUP
-// runs. Older ones are refused by today's commands, and are upgraded all together, or with --in-steps one at a time by way of 0.3.0.
+// The upgrades of docs/operate/upgrading.md, in a network that a release made. Hospitals of the last release are upgraded one at a time,
+// while a laboratory feed and an emergency go on. Older ones are upgraded all together, and programs before 0.3.0 are then told to upgrade.
 // At each step `hospital members` shows who runs what, and the hospitals revoke and reinstate a doctor together. Where they hold the master
-// secrets, emergency access and enrolment work with released and with today's programs. At the end each hospital rotates its key.
-//   node upgrade_test.mjs BUILD RELEASE [--in-steps]     RELEASE: a key of `releases`
+// secrets, emergency access and enrolment work. At the end each hospital rotates its key.
+//   node upgrade_test.mjs BUILD RELEASE     RELEASE: a key of `releases`
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { share, verified } from '../../tools/demo/consent.mjs';
-import { eventually } from '../../tools/devnet/patience.mjs';
+import { eventually, until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, doctors, hospitals, runAndReset } from '../../tools/devnet/world.mjs';
-import { isOutdated, oldestSupported, refusalOf, releases, unpackRelease, upgradeTogether, waitUntilCaughtUp } from './releases.mjs';
+import { addLaboratory } from '../e2e/history/laboratory.mjs';
+import { lastRelease, releases, unpackRelease, upgradeTogether, waitUntilCaughtUp } from './releases.mjs';
+import { RunningCare } from './running_care.mjs';
 
 const build = resolve(process.argv[2]);
 const release = process.argv[3];
-const isInSteps = process.argv[4] === '--in-steps';
+const isLast = release === lastRelease;
 const newestLevel = 4; // newest_level in src/core/sup/levels.h
 
 // These checks need no old program, so they come before the test can be skipped.
@@ -26,10 +28,11 @@ for (const [name, { version: archived }] of Object.entries(releases)) {
   assert.equal(status, 0, `version ${version} does not sort above ${archived}, that of release ${name}`);
 }
 
-const options = unpackRelease(release, isInSteps ? oldestSupported : undefined);
+const options = unpackRelease(release);
 const before = new Devnet(options);
 const after = new Devnet({ ...options, build });
 const old = releases[release];
+const isTooOld = old.level < releases.cdfc479.level; // Later programs name their protocol in the TLS handshake.
 const versionOf = (name) => `${releases[name].version}+${releases[name].commit}`;
 const newVersion = `${version}+${commit}`;
 
@@ -66,32 +69,46 @@ async function commitAt(net, hospital) {
 
 /**
  * Upgrades one hospital while the others run.
- * @param {Devnet} net has the program to upgrade to, which also runs the operators' commands
- * @param {string} target the version of that program
+ * @param {RunningCare} care
  */
-async function upgrade(net, target, name) {
-  await net.daemon(name).stop();
+async function upgrade(name, care) {
+  await after.daemon(name).stop();
   running[name] = null;
-  await expectVersionsAt(net, otherThan(name));
-  if (name === 'h2') await expectVersionLinesAt(net, 'h1'); // a new, a stopped and two old ones
-  await commitAt(net, otherThan(name));
+  await expectVersionsAt(after, otherThan(name));
+  if (name === 'h2') await expectVersionLinesAt(after, 'h1'); // a new, a stopped and two old ones
+  await commitAt(after, otherThan(name));
+  // Only h1 has the patient's records, and the feed repeats its message until h1 is back. The running emergency also needs its doctor's h3.
+  if (name === 'h2' || name === 'h4') await care.expectToGoOn();
+  if (name === 'h2') await care.expectNewEmergency(after, 'dr-okafor');
+  if (name === 'h3') await care.expectNewEmergency(before, 'dr-chen');
 
-  await net.start(name);
-  running[name] = target;
-  await waitUntilCaughtUp(net, name);
-  await expectVersionsAt(net, name);
-  await commitAt(net, name);
-  await commitAt(net, hospitals.at(-1));
+  await after.start(name);
+  running[name] = newVersion;
+  await waitUntilCaughtUp(after, name);
+  await expectVersionsAt(after, name);
+  await commitAt(after, name);
+  await commitAt(after, hospitals.at(-1));
+  await care.expectToGoOn();
   console.log(`ok      ${name} is upgraded: ${JSON.stringify(running)}`);
 }
 
-/** Today's commands name the hospital that they refuse, in both languages. `hospital members` still shows who has to upgrade. */
-async function outdatedHospitalIsRefused() {
-  const { status, err } = await after.attemptOf('h1', 'hospital', 'patients', '--lang', 'en');
-  assert(status === 1 && err.includes(refusalOf('h1')), err);
-  const chinese = await run(after.program, ['hospital', 'patients', '--dir', after.path('h1'), '--lang', 'zh', ...after.words]);
-  assert.match(chinese.err, /h1.*须升级到 0\.3\.0 或更新版本/);
-  await expectVersionsAt(after, 'h1');
+/** Today's commands say in both languages that a hospital is too old. */
+async function outdatedHospitalIsNamed() {
+  const attempt = (language) => run(after.program, ['hospital', 'patients', '--dir', after.path('h1'), '--lang', language, ...after.words]);
+  assert.match((await attempt('en')).err, /h1.*too old, and must be upgraded to 0\.4\.0/s);
+  assert.match((await attempt('zh')).err, /h1.*须升级到 0\.4\.0/s);
+}
+
+/** An upgraded hospital tells a program that is too old to upgrade, and logs why it refuses such a miner. */
+async function outdatedProgramsAreTold() {
+  const expectTold = ({ out, err }) => assert.match(out + err, /this program is too old for this hospital: upgrade it/);
+  expectTold(await before.attemptOf('pat-b', 'patient', 'sync', '--lang', 'en'));
+  expectTold(await before.attemptOf('dr-garcia', 'doctor', 'sync', '--lang', 'en'));
+  await after.daemon('m2').stop();
+  await before.start('m2');
+  await until("h1's log names the miner", () => /m2.*too old, and must be upgraded/.test(after.daemon('h1').errors));
+  await before.daemon('m2').stop();
+  await after.start('m2');
 }
 
 /**
@@ -156,10 +173,10 @@ async function walletKeepsIndex() {
   return records.filter((one) => one.indexed).length;
 }
 
-/** The people of h1 use today's program, and those of h3 the released one. */
-async function sharedSecretsWorkWithBothPrograms() {
+/** The people of h1 use today's program. Those of h3 use the last release, if that is what they had. */
+async function sharedSecretsWork() {
   const ofRecords = await (before.isLegacy ? walletAddsHospitalEntries() : walletKeepsIndex());
-  for (const [hospital, net] of Object.entries({ h1: after, h3: before })) {
+  for (const [hospital, net] of Object.entries({ h1: after, h3: isLast ? before : after })) {
     await emergencyAccess(net, hospital, ofRecords);
     await enrolment(net, hospital);
     console.log(`ok      emergency access and enrolment at ${hospital}, with ${net === after ? newVersion : versionOf(release)}`);
@@ -229,29 +246,28 @@ async function checkLogsAndChains() {
 
 async function peopleCanWork() {
   await namesSpread();
-  if (before.hasHandedOver) await sharedSecretsWorkWithBothPrograms();
-}
-
-async function upgradeToOldestSupported() {
-  const halfway = new Devnet({ ...options, build: options.laterBuild });
-  for (const name of hospitals) {
-    assert.equal((await halfway.of('h1', 'hospital', 'members')).level, old.level);
-    await upgrade(halfway, versionOf(oldestSupported), name);
-  }
+  if (before.hasHandedOver) await sharedSecretsWork();
 }
 
 async function upgradeOneAtATime() {
-  for (const name of ['h1', 'h2']) await upgrade(after, newVersion, name);
+  await expectVersionsAt(after, 'h1');
+  const care = new RunningCare();
+  await care.start(before);
+  for (const name of ['h1', 'h2']) await upgrade(name, care);
   await peopleCanWork();
-  for (const name of ['h3', 'h4']) await upgrade(after, newVersion, name);
+  for (const name of ['h3', 'h4']) await upgrade(name, care);
+  console.log(`ok      the feed and the emergency went on, with ${await care.finish(after)} records`);
+  await releasedProgramsAreAnswered();
 }
 
 async function upgradeAllTogether() {
+  if (isTooOld) await outdatedHospitalIsNamed();
   await upgradeTogether(after);
   for (const name of hospitals) running[name] = newVersion;
   await expectVersionsAt(after, 'h1');
   await commitAt(after, 'h1');
   console.log('ok      all hospitals are upgraded together');
+  if (isTooOld) await outdatedProgramsAreTold();
   await peopleCanWork();
 }
 
@@ -259,13 +275,11 @@ await runAndReset(after, async () => {
   const printed = `caduceus ${old.version}${before.isLegacy ? '' : ` (commit ${old.commit})`}`;
   assert.equal((await run(before.program, ['--version'])).out.trim(), printed);
   assert.equal(before.hasHandedOver, release !== '799fa5b');
+  if (isLast) for (const net of [before, after]) addLaboratory(net);
   await before.up();
-  await (isOutdated(release) ? outdatedHospitalIsRefused() : expectVersionsAt(after, 'h1'));
-  if (isInSteps) await upgradeToOldestSupported();
-  await (isOutdated(release) && !isInSteps ? upgradeAllTogether() : upgradeOneAtATime());
+  await (isLast ? upgradeOneAtATime() : upgradeAllTogether());
   const level = async () => (await after.of('h1', 'hospital', 'members')).level;
   await eventually(`the network reaches level ${newestLevel}`, async () => (await level()) === newestLevel);
-  await releasedProgramsAreAnswered();
   await oldRecordHasShortProof();
   await rotateAllKeys();
   // Whoever has a quorum now has it by the new program alone.

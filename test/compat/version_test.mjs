@@ -38,7 +38,7 @@ function newRepository() {
 }
 
 /** @returns {{ release: string, commit: string, full: string, package: string }} what the script writes for a source tree */
-function versionOf(source, { release = '0.4.0', out = newFolder() } = {}) {
+function versionOf(source, { release = '0.5.0', out = newFolder() } = {}) {
   const args = ['-D', `SOURCE=${source}`, '-D', `RELEASE=${release}`, '-D', `OUT=${out}`, '-P', script];
   const { status, stderr } = spawnSync('cmake', args, { env, encoding: 'utf8' });
   assert.equal(stderr, '', 'the script runs at every build, so it must not warn');
@@ -62,7 +62,7 @@ function assertSortsAbove(later, earlier) {
 
 test('a clean tree names its commit, and the package has the time of that commit in UTC', () => {
   const { dir, hash } = newRepository();
-  assert.deepEqual(versionOf(dir), { release: '0.4.0', commit: hash, full: `0.4.0+${hash}`, package: `0.4.0+20260304050607.g${hash}` });
+  assert.deepEqual(versionOf(dir), { release: '0.5.0', commit: hash, full: `0.5.0+${hash}`, package: `0.5.0+20260304050607.g${hash}` });
 });
 
 test('a later commit sorts higher, whatever its hash and time zone, and also in a shallow clone', () => {
@@ -90,7 +90,7 @@ test('a later commit sorts higher, whatever its hash and time zone, and also in 
 
 test('a package sorts above the archived releases, and below any commit of the next release', () => {
   const { dir } = newRepository();
-  const next = versionOf(dir, { release: '0.4.1' }).package;
+  const next = versionOf(dir, { release: '0.5.1' }).package;
   commitAt(dir, '2030-01-01T00:00:00Z');
   const current = versionOf(dir).package;
   for (const archived of Object.values(releases)) assertSortsAbove(current, archived.version);
@@ -103,14 +103,14 @@ test('a changed file marks the commit as dirty, and an untracked one does not', 
   writeFileSync(join(dir, 'untracked'), '');
   assert.deepEqual(versionOf(dir), clean);
   writeFileSync(join(dir, 'file'), 'changed');
-  assert.deepEqual(versionOf(dir), { ...clean, commit: `${hash}-dirty`, full: `0.4.0+${hash}-dirty` });
+  assert.deepEqual(versionOf(dir), { ...clean, commit: `${hash}-dirty`, full: `0.5.0+${hash}-dirty` });
 });
 
 test('outside git the commit is unknown, also in a folder of an unrelated repository', () => {
   const unpacked = join(newRepository().dir, 'unpacked');
   mkdirSync(unpacked);
   for (const source of [newFolder(), unpacked]) {
-    assert.deepEqual(versionOf(source), { release: '0.4.0', commit: 'unknown', full: '0.4.0+unknown', package: '0.4.0' });
+    assert.deepEqual(versionOf(source), { release: '0.5.0', commit: 'unknown', full: '0.5.0+unknown', package: '0.5.0' });
   }
 });
 

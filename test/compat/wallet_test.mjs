@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { until } from '../../tools/devnet/patience.mjs';
-import { miners, runAndReset } from '../../tools/devnet/world.mjs';
+import { runAndReset } from '../../tools/devnet/world.mjs';
 import { doctor } from '../e2e/pages/town.mjs';
 import { openPhone, Tab, TownWithWallets } from '../e2e/wallet/town.mjs';
 import { oldWallets } from './old_wallets.mjs';
@@ -103,10 +103,6 @@ async function upgradeNetwork() {
   await net.daemon(doctor).stop();
   net.program = join(build, 'caduceus');
   await upgradeTogether(net);
-  for (const name of miners) {
-    await net.daemon(name).stop();
-    await net.start(name);
-  }
   await net.startPages(doctor);
 }
 

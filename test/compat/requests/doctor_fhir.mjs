@@ -1,7 +1,7 @@
 // The requests of docs/connect/fhir.md, to the agent of a doctor whose hospital has declared no identifier system.
 import { gzipSync } from 'node:zlib';
 import { resourcesOf } from '../../e2e/fhir/agent.mjs';
-import { bundle, entriesWith, fhirClientOf, just, refused, since020, since030, unreleased, waits } from './table.mjs';
+import { bundle, entriesWith, fhirClientOf, just, refused, since020, since030, since040, waits } from './table.mjs';
 
 const ehr = 'urn:oid:2.999.4.2';
 const own = { system: ehr, value: '55120' };
@@ -312,13 +312,13 @@ export function doctorFhirRows({ agent, nora, ola, note, restartAgent, declareAt
     ],
 
     [
-      unreleased,
+      since040,
       'the own identifier where the hospital has declared another system',
       () => declareAtDoctorsHospital('--system', 'urn:example:h1').then(() => ask('POST Condition', condition('Acne', byOwn))),
       { ...refused(422, 'patient_unclear'), text: /identifiers of urn:oid:2\.999\.4\.2 do not count/ },
     ],
     [
-      unreleased,
+      since040,
       'the own identifier where the hospital allows others',
       () => declareAtDoctorsHospital('--system', 'urn:example:h1|(others)').then(() => ask('POST Condition', condition('Rosacea', byOwn))),
       { status: 201, body: { subject } },
@@ -330,7 +330,7 @@ export function doctorFhirRows({ agent, nora, ola, note, restartAgent, declareAt
       entriesWith(201, 201),
     ],
     [
-      unreleased,
+      since040,
       'an identifier that fits two patients',
       () => ask('POST Condition', condition('Acne', byOwn)),
       { ...refused(422, 'patient_unclear'), text: /55120 was sent for several patients/ },

@@ -9,10 +9,9 @@ import { eventually } from '../../../tools/devnet/patience.mjs';
  * @typedef {[string[], string, () => Promise<unknown>, unknown, { waits: boolean }?]} Row
  */
 
-export const since020 = ['3e897c2', 'cdfc479'];
-export const since030 = ['cdfc479'];
-/** Marks a request that no release has documented yet. */
-export const unreleased = [];
+export const since040 = ['60a13e8'];
+export const since030 = ['cdfc479', ...since040];
+export const since020 = ['3e897c2', ...since030];
 
 /** Ends a row that only reads, and whose answer depends on work in the background. It is sent until its answer is the expected one. */
 export const waits = { waits: true };
