@@ -15,6 +15,7 @@ set_source_files_properties(try/records.S PROPERTIES OBJECT_DEPENDS "${english};
   COMPILE_DEFINITIONS "CADUCEUS_RECORDS_EN=\"${english}\";CADUCEUS_RECORDS_ZH=\"${chinese}\";CADUCEUS_NAMES=\"${names}\"")
 
 # The parties' folders are one target, since each of them would compile CLI11 and JSON again.
+find_library(SYSTEMD systemd REQUIRED)
 caduceus_library(commands
   HEADERS consortium/authority.h doctor/doctor_commands.h hospital/backup_manifest.h hospital/backup_blobs.h hospital/hospital_commands.h hospital/hospital_pages.h
           hospital/sign_on_options.h
@@ -46,7 +47,7 @@ caduceus_library(commands
           patient/patient_recover.cpp try/example_network.cpp try/example_people.cpp try/page_client.cpp try/records.S
           try/try_command.cpp
   USES app doctor_client explorer fhir_service hospital hospital_client mllp patient_client Boost::headers nlohmann_json::nlohmann_json
-  PRIVATE_USES hospital_fhir import CURL::libcurl)
+  PRIVATE_USES hospital_fhir import CURL::libcurl ${SYSTEMD})
 
 caduceus_unit(program caduceus commands.cpp main.cpp)
 add_executable(caduceus ${program})

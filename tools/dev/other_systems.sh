@@ -6,7 +6,7 @@
 declare -A evidence=(
   [ninja-build]=ninja [iproute2]=ip [nodejs]=node [binaryen]=wasm-opt [lld-19]=wasm-ld-19 [llvm-19]=llvm-ar-19
   [procps]=ps [xz-utils]=xz [fonts-noto-cjk]=fc-list [ca-certificates]=/etc/ssl/certs
-  [libutf8proc-dev]='<utf8proc.h>'
+  [libutf8proc-dev]='<utf8proc.h>' [libboost-url-dev]='<boost/url.hpp>' [libcjose-dev]='<cjose/cjose.h>' [libsystemd-dev]='<systemd/sd-daemon.h>'
   [libssl-dev]='<openssl/ssl.h>' [libboost-dev]='<boost/beast.hpp>' [libargon2-dev]='<argon2.h>' [libcrypto++-dev]='<cryptopp/keccak.h>'
   [libfec-dev]='<fec.h>' [librocksdb-dev]='<rocksdb/db.h>' [libexpected-dev]='<tl/expected.hpp>' [libcli11-dev]='<CLI/CLI.hpp>'
   [nlohmann-json3-dev]='<nlohmann/json.hpp>' [libvalijson-dev]='<valijson/schema.hpp>' [libcurl4-openssl-dev]='<curl/curl.h>'

@@ -4,18 +4,19 @@
 # shellcheck disable=SC1091
 read -r system codename < <(source /etc/os-release 2>/dev/null || true; echo "${ID:-unknown}-${VERSION_ID:-} ${VERSION_CODENAME:-}")
 # Debian 12's default Boost is too old.
-boost_package=libboost-dev
-[[ $codename != bookworm ]] || boost_package=libboost1.81-dev
+boost_version=
+[[ $codename != bookworm ]] || boost_version=1.81
 
 # Each command installs only the groups that it needs. This one builds the walk-through of the paper.
 paper_packages=(
   clang-19 lld-19 cmake ninja-build ccache mold ca-certificates
-  libssl-dev "$boost_package" libargon2-dev libcrypto++-dev libfec-dev libsodium-dev libexpected-dev nlohmann-json3-dev
+  libssl-dev "libboost$boost_version-dev" libargon2-dev libcrypto++-dev libfec-dev libsodium-dev libexpected-dev nlohmann-json3-dev
 )
 # With those, these build the program with preset quick.
 program_packages=(
   llvm-19 git procps xz-utils librocksdb-dev libcli11-dev
   libcurl4-openssl-dev libpugixml-dev libzip-dev libpng-dev libtiff-dev libturbojpeg0-dev zlib1g-dev libutf8proc-dev
+  "libboost-url$boost_version-dev" libcjose-dev libsystemd-dev
   libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32 wasi-libc
 )
 # These build what is shipped: the optimised program, its wallet, the fingerprint reader's program and the Debian package.

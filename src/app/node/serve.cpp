@@ -69,12 +69,11 @@ Result<void> serve_until_stopped(boost::asio::io_context& loop, std::vector<Serv
   }
   start(transports);
 
-  ServiceNotifier systemd(loop, ServiceNotifier::Manager::from_environment(), [&] {
-    return std::ranges::any_of(listeners, [](const ServedPort& one) { return one.is_stuck && one.is_stuck(); });
-  });
+  ServiceNotifier systemd(
+      loop, [&] { return std::ranges::any_of(listeners, [](const ServedPort& one) { return one.is_stuck && one.is_stuck(); }); });
   boost::asio::signal_set signals(loop, SIGINT, SIGTERM);
   signals.async_wait([&](const boost::system::error_code& /*error*/, int /*signal*/) {
-    systemd.stopping();
+    ServiceNotifier::stopping();
     for (const auto& transport : transports) transport->stop();
     loop.stop();
   });

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <boost/asio/local/datagram_protocol.hpp>
+#include <cstdlib>
 #include <thread>
 
 #include "test/temporary_folder.h"
@@ -26,7 +28,10 @@ TEST(service_notifier, speaks_only_when_the_loop_turns) {
     return all;
   };
   bool is_stuck = false;
-  ServiceNotifier notifier(loop, {path, std::chrono::milliseconds(1)}, [&] { return is_stuck; });
+  // NOLINTBEGIN(concurrency-mt-unsafe): the test has one thread
+  ::setenv("NOTIFY_SOCKET", path.c_str(), 1);
+  ::setenv("WATCHDOG_USEC", "1000", 1);
+  const ServiceNotifier notifier(loop, [&] { return is_stuck; });
   EXPECT_EQ(heard(), "");
   loop.run_one();
   EXPECT_EQ(heard(), "READY=1;WATCHDOG=1;");
@@ -36,7 +41,10 @@ TEST(service_notifier, speaks_only_when_the_loop_turns) {
   EXPECT_EQ(heard(), "");
   is_stuck = false;
   loop.run_one();
-  notifier.stopping();
+  ServiceNotifier::stopping();
+  ::unsetenv("NOTIFY_SOCKET");
+  ::unsetenv("WATCHDOG_USEC");
+  // NOLINTEND(concurrency-mt-unsafe)
   EXPECT_EQ(heard(), "WATCHDOG=1;STOPPING=1;");
 }
 

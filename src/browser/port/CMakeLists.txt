@@ -21,7 +21,7 @@ set(of_sodium core/ed25519/ref10/ed25519_ref10 generichash/blake2b/ref/blake2b-c
 list(TRANSFORM of_bearssl REPLACE ".+" ${bearssl}/src/\\0.c)
 list(TRANSFORM of_sodium REPLACE ".+" ${sodium}/crypto_\\0.c)
 
-add_library(port STATIC ${of_bearssl} ${of_sodium} ${sodium}/sodium/utils.c blst.c bulk_memory.c keccak.cpp sodium.c)
+add_library(port STATIC ${of_bearssl} ${of_sodium} ${sodium}/sodium/codecs.c ${sodium}/sodium/utils.c blst.c bulk_memory.c keccak.cpp sodium.c)
 target_include_directories(port SYSTEM PUBLIC . ${headers} ${bearssl}/inc ${blst}/bindings ${sodium}/include ${sodium}/include/sodium
                                        PRIVATE ${bearssl}/src ${sodium})
 # Their constant time is the compiler's within one source: nothing is optimised across them.

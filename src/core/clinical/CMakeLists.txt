@@ -12,11 +12,11 @@ caduceus_library(clinical
           proposal.cpp security_labels.cpp form_record.cpp ingredients.cpp record_facts.cpp updates.cpp topics.cpp value.cpp folding.cpp frozen_folding.cpp unicode.cpp
           ageing.cpp record_findings.cpp source_state.cpp
   USES base
-  PRIVATE_USES nlohmann_json::nlohmann_json ${UTF8PROC})
+  PRIVATE_USES nlohmann_json::nlohmann_json ${UTF8PROC} ${SODIUM})
 
 caduceus_test(clinical
   SOURCES chart_properties_test.cpp bedside_test.cpp chart_test.cpp entry_test.cpp format_test.cpp person_test.cpp record_view_test.cpp versions_test.cpp
           context_test.cpp ranking_test.cpp summary_test.cpp unconfirmed_test.cpp updates_test.cpp search_terms_test.cpp typed_date_test.cpp
           patient_statements_test.cpp plain_names_test.cpp proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp timeline_test.cpp
-          ageing_test.cpp dangers_test.cpp source_state_test.cpp
+          ageing_test.cpp base64_test.cpp dangers_test.cpp source_state_test.cpp
   USES clinical)

@@ -1,50 +1,48 @@
 #include "core/clinical/base64.h"
 
+#include <sodium/utils.h>
+
 #include <algorithm>
+
 namespace caduceus {
 namespace {
 
-constexpr std::string_view digits64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+std::string encoded64(ByteView bytes, int variant) {
+  std::string text(sodium_base64_encoded_len(bytes.size(), variant), '\0');
+  sodium_bin2base64(text.data(), text.size(), bytes.data(), bytes.size(), variant);
+  text.pop_back();
+  return text;
+}
+
+// Takes digits without padding. libsodium reads a byte above ASCII as a digit, and refuses spare bits that are not zero,
+// which stored attachments may have. So it gets whole groups of four.
+std::optional<Bytes> decoded64(std::string digits, int variant) {
+  if (digits.size() % 4 == 1 || std::ranges::any_of(digits, [](unsigned char one) { return one >= 0x80; })) return std::nullopt;
+  const std::size_t size = digits.size() * 3 / 4;
+  digits.resize((digits.size() + 3) / 4 * 4, 'A');
+  Bytes bytes(size + 2);
+  if (sodium_base642bin(bytes.data(), bytes.size(), digits.data(), digits.size(), nullptr, nullptr, nullptr, variant) != 0)
+    return std::nullopt;
+  bytes.resize(size);
+  return bytes;
+}
 
 }  // namespace
 
-std::string to_base64(ByteView bytes) {
-  std::string text;
-  text.reserve((bytes.size() + 2) / 3 * 4);
-  for (std::size_t i = 0; i < bytes.size(); i += 3) {
-    const std::size_t count = std::min<std::size_t>(3, bytes.size() - i);
-    std::uint32_t three = 0;
-    for (std::size_t k = 0; k < 3; ++k) three = three << 8U | (k < count ? bytes[i + k] : 0U);
-    for (std::size_t k = 0; k < 4; ++k) text += k <= count ? digits64[three >> (18 - 6 * k) & 63U] : '=';
-  }
-  return text;
-}
+std::string to_base64(ByteView bytes) { return encoded64(bytes, sodium_base64_VARIANT_ORIGINAL); }
 
-std::string to_base64url(ByteView bytes) {
-  std::string text = to_base64(bytes);
-  std::erase(text, '=');
-  std::ranges::replace(text, '+', '-');
-  std::ranges::replace(text, '/', '_');
-  return text;
-}
+std::string to_base64url(ByteView bytes) { return encoded64(bytes, sodium_base64_VARIANT_URLSAFE_NO_PADDING); }
 
 std::optional<Bytes> from_base64(std::string_view text) {
-  Bytes bytes;
-  std::uint32_t bits = 0;
-  std::size_t count = 0, padding = 0;
-  for (const char one : text) {
-    if (one == ' ' || one == '\t' || one == '\r' || one == '\n') continue;
-    if (one == '=') {
-      ++padding;
-      continue;
-    }
-    const std::size_t digit = digits64.find(one);
-    if (digit == std::string_view::npos || padding > 0) return std::nullopt;
-    bits = bits << 6U | static_cast<std::uint32_t>(digit);
-    if (++count % 4 != 1) bytes.push_back(static_cast<Byte>(bits >> (6 - 2 * ((count - 1) % 4)) & 255U));
-  }
-  const bool is_whole = (count + padding) % 4 == 0 && padding < 3;
-  return is_whole ? std::optional(std::move(bytes)) : std::nullopt;
+  std::string digits(text);
+  std::erase_if(digits, [](char one) { return one == ' ' || one == '\t' || one == '\r' || one == '\n'; });
+  if (digits.size() % 4 != 0 || digits.ends_with("===")) return std::nullopt;
+  digits.erase(digits.find_last_not_of('=') + 1);
+  return decoded64(std::move(digits), sodium_base64_VARIANT_ORIGINAL_NO_PADDING);
+}
+
+std::optional<Bytes> from_base64url(std::string_view text) {
+  return decoded64(std::string(text), sodium_base64_VARIANT_URLSAFE_NO_PADDING);
 }
 
 }  // namespace caduceus

@@ -15,5 +15,7 @@ namespace caduceus {
 [[nodiscard]] std::string to_base64url(ByteView bytes);
 // White space is left out. Returns nothing if any other character is none of base64, or the text ends too early.
 [[nodiscard]] std::optional<Bytes> from_base64(std::string_view text);
+// Takes what to_base64url() returns, and no white space.
+[[nodiscard]] std::optional<Bytes> from_base64url(std::string_view text);
 
 }  // namespace caduceus

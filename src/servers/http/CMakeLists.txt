@@ -15,6 +15,9 @@ add_custom_command(OUTPUT ${pages}
 set_source_files_properties(assets.S PROPERTIES OBJECT_DEPENDS ${pages} COMPILE_DEFINITIONS "CADUCEUS_PAGES=\"${pages}\"")
 add_library(pages STATIC assets.S)
 
+find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS url)
+find_library(CJOSE cjose REQUIRED)
+
 # Boost.Beast is seen by http_server.cpp and http_stream.h only.
 caduceus_library(http
   HEADERS api_description.h house_people.h house_server.h house_sign_in.h http_message.h http_server.h http_stream.h http_tls.h
@@ -24,7 +27,7 @@ caduceus_library(http
           byte_range.cpp output_description.cpp page_responses.cpp page_server.cpp page_service.cpp security_keys.cpp session_work.cpp
           content_coding.cpp listen_address.cpp trusted_proxies.cpp account_links.cpp id_token.cpp openid_client.cpp portal_launch.cpp
   USES operation runtime
-  PRIVATE_USES Boost::headers CURL::libcurl OpenSSL::SSL OpenSSL::Crypto ZLIB::ZLIB nlohmann_json::nlohmann_json)
+  PRIVATE_USES Boost::headers Boost::url ${CJOSE} CURL::libcurl OpenSSL::SSL OpenSSL::Crypto ZLIB::ZLIB nlohmann_json::nlohmann_json)
 # Only programs link the pages, so that this library compiles while the wallet is still being built.
 target_link_libraries(http INTERFACE pages)
 

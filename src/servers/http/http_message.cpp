@@ -1,6 +1,9 @@
 #include "servers/http/http_message.h"
 
 #include <algorithm>
+#include <boost/url/encode.hpp>
+#include <boost/url/pct_string_view.hpp>
+#include <boost/url/rfc/unreserved_chars.hpp>
 
 namespace caduceus {
 namespace {
@@ -80,34 +83,17 @@ std::string_view reason_of(unsigned status) {
 }
 
 std::optional<std::string> percent_decoded(std::string_view text) {
-  std::string decoded;
-  while (!text.empty()) {
-    if (text.front() != '%') {
-      decoded += text.front();
-      text.remove_prefix(1);
-      continue;
-    }
-    const auto byte = from_hex(text.substr(1, 2));
-    if (!byte || byte->size() != 1) return std::nullopt;
-    decoded += static_cast<char>(byte->front());
-    text.remove_prefix(3);
-  }
+  const auto checked = boost::urls::make_pct_string_view({text.data(), text.size()});
+  if (!checked) return std::nullopt;
+  std::string decoded = checked->decode();
   if (decoded.find('\0') != std::string::npos) return std::nullopt;
   return decoded;
 }
 
 std::string percent_encoded(std::string_view text) {
-  std::string encoded;
-  for (const char one : text) {
-    const bool is_plain = (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z') || (one >= '0' && one <= '9') ||
-                          std::string_view("-._~").find(one) != std::string_view::npos;
-    if (is_plain) {
-      encoded += one;
-    } else {
-      encoded += "%" + to_hex(as_bytes({&one, 1}));
-    }
-  }
-  return encoded;
+  boost::urls::encoding_opts options;
+  options.lower_case = true;
+  return boost::urls::encode({text.data(), text.size()}, boost::urls::unreserved_chars, options);
 }
 
 }  // namespace caduceus

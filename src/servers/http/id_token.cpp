@@ -1,11 +1,10 @@
 #include "servers/http/id_token.h"
 
-#include <openssl/core_names.h>
-#include <openssl/ec.h>
-#include <openssl/evp.h>
-#include <openssl/param_build.h>
+#include <cjose/cjose.h>
 
 #include <algorithm>
+#include <bit>
+#include <memory>
 
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
@@ -14,81 +13,45 @@
 namespace caduceus {
 namespace {
 
-template <class T>
-using OpenSslOwner = std::unique_ptr<T, void (*)(T*)>;
-
-constexpr std::size_t p256_size = 32;  // bytes of a coordinate, and of half a signature
-
 // Returns no bytes for a text that is not base64url.
-Bytes from_base64url(std::string_view text) {
-  if (text.find_first_of("+/= \t\r\n") != std::string_view::npos) return {};
-  std::string padded(text);
-  std::ranges::replace(padded, '-', '+');
-  std::ranges::replace(padded, '_', '/');
-  return from_base64(padded.append((4 - padded.size() % 4) % 4, '=')).value_or(Bytes());
-}
+Bytes jose_bytes(std::string_view text) { return from_base64url(text).value_or(Bytes()); }
 
-OpenSslOwner<BIGNUM> big_number(ByteView bytes) { return {BN_bin2bn(bytes.data(), static_cast<int>(bytes.size()), nullptr), BN_free}; }
-
-// Returns null unless the JWK is a signing key for this algorithm.
-OpenSslOwner<EVP_PKEY> key_of_jwk(const nlohmann::json& jwk, const std::string& algorithm) {
-  constexpr int least_rsa_bits = 2048;
-  const auto part = [&](const char* name) { return from_base64url(string_member(jwk, name)); };
+// cjose also accepts short RSA keys, other curves, and keys that are meant for something else.
+bool is_signing_key(const nlohmann::json& jwk, const std::string& algorithm) {
   const auto allows = [&](const char* name, std::string_view value) { return !jwk.contains(name) || string_member(jwk, name) == value; };
-  const bool is_rsa = algorithm == "RS256";
-  const char* const type = is_rsa ? "RSA" : "EC";
-  const auto modulus = big_number(part("n")), exponent = big_number(part("e"));
-  Bytes point{4};  // uncompressed
-  for (const char* const coordinate : {"x", "y"}) std::ranges::copy(part(coordinate), std::back_inserter(point));
-  const bool is_strong = is_rsa ? modulus && BN_num_bits(modulus.get()) >= least_rsa_bits : string_member(jwk, "crv") == "P-256";
-  if (string_member(jwk, "kty") != type || !is_strong || !allows("use", "sig") || !allows("alg", algorithm))
-    return {nullptr, EVP_PKEY_free};
-
-  const OpenSslOwner<OSSL_PARAM_BLD> builder(OSSL_PARAM_BLD_new(), OSSL_PARAM_BLD_free);
-  if (is_rsa) {
-    OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_N, modulus.get());
-    OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_E, exponent.get());
-  } else {
-    OSSL_PARAM_BLD_push_utf8_string(builder.get(), OSSL_PKEY_PARAM_GROUP_NAME, "prime256v1", 0);
-    OSSL_PARAM_BLD_push_octet_string(builder.get(), OSSL_PKEY_PARAM_PUB_KEY, point.data(), point.size());
-  }
-  const OpenSslOwner<OSSL_PARAM> parameters(OSSL_PARAM_BLD_to_param(builder.get()), OSSL_PARAM_free);
-  const OpenSslOwner<EVP_PKEY_CTX> context(EVP_PKEY_CTX_new_from_name(nullptr, type, nullptr), EVP_PKEY_CTX_free);
-  EVP_PKEY* key = nullptr;
-  if (EVP_PKEY_fromdata_init(context.get()) == 1) EVP_PKEY_fromdata(context.get(), &key, EVP_PKEY_PUBLIC_KEY, parameters.get());
-  return {key, EVP_PKEY_free};
+  if (!allows("use", "sig") || !allows("alg", algorithm)) return false;
+  if (algorithm == "ES256") return string_member(jwk, "kty") == "EC" && string_member(jwk, "crv") == "P-256";
+  constexpr std::ptrdiff_t least_rsa_bits = 2048;
+  const Bytes modulus = jose_bytes(string_member(jwk, "n"));
+  const auto first = std::ranges::find_if(modulus, [](Byte one) { return one != 0; });
+  return string_member(jwk, "kty") == "RSA" && first != modulus.end() &&
+         (8 * (modulus.end() - first)) - std::countl_zero(*first) >= least_rsa_bits;
 }
 
-// A token has the two numbers of an ECDSA signature side by side, and OpenSSL takes DER.
-Bytes ecdsa_in_der(ByteView signature) {
-  if (signature.size() != 2 * p256_size) return {};
-  const OpenSslOwner<ECDSA_SIG> pair(ECDSA_SIG_new(), ECDSA_SIG_free);
-  ECDSA_SIG_set0(pair.get(), big_number(signature.first(p256_size)).release(), big_number(signature.last(p256_size)).release());
-  Bytes der(static_cast<std::size_t>(i2d_ECDSA_SIG(pair.get(), nullptr)));
-  Byte* end = der.data();
-  i2d_ECDSA_SIG(pair.get(), &end);
-  return der;
+bool is_signed_by(std::string_view token, const nlohmann::json& jwk) {
+  const std::string text = jwk.dump();
+  const std::unique_ptr<cjose_jwk_t, decltype(&cjose_jwk_release)> key(cjose_jwk_import(text.data(), text.size(), nullptr),
+                                                                       cjose_jwk_release);
+  const std::unique_ptr<cjose_jws_t, decltype(&cjose_jws_release)> jws(cjose_jws_import(token.data(), token.size(), nullptr),
+                                                                       cjose_jws_release);
+  return key && jws && cjose_jws_verify(jws.get(), key.get(), nullptr);
 }
 
 // Returns the claims. Keys that the token's own header offers are ignored.
 Result<nlohmann::json> signed_claims(std::string_view token, const nlohmann::json& key_set) {
   if (std::ranges::count(token, '.') != 2) return failure("the ID token is malformed");
   const std::size_t first = token.find('.'), second = token.rfind('.');
-  const auto header = parse_json(as_text(from_base64url(token.substr(0, first))));
-  auto claims = parse_json(as_text(from_base64url(token.substr(first + 1, second - first - 1))));
+  const auto header = parse_json(as_text(jose_bytes(token.substr(0, first))));
+  auto claims = parse_json(as_text(jose_bytes(token.substr(first + 1, second - first - 1))));
   if (!header.is_object() || !claims.is_object() || header.contains("crit")) return failure("the ID token is malformed");
   const std::string algorithm = string_member(header, "alg");
-  Bytes signature = from_base64url(token.substr(second + 1));
+  const Bytes signature = jose_bytes(token.substr(second + 1));
   if (algorithm == "none" || signature.empty()) return failure("the ID token is not signed");
   if (algorithm != "RS256" && algorithm != "ES256")
     return failure("the ID token is signed with {0}: set the identity provider to RS256 or ES256", {shown_text(algorithm, 20)});
-  if (algorithm == "ES256") signature = ecdsa_in_der(signature);
-  const ByteView text = as_bytes(token.substr(0, second));
+  constexpr std::size_t es256_size = 64;  // cjose halves a signature of any size
   const auto has_made_it = [&](const nlohmann::json& jwk) {
-    const auto key = key_of_jwk(jwk, algorithm);
-    const OpenSslOwner<EVP_MD_CTX> context(EVP_MD_CTX_new(), EVP_MD_CTX_free);
-    return key && EVP_DigestVerifyInit(context.get(), nullptr, EVP_sha256(), nullptr, key.get()) == 1 &&
-           EVP_DigestVerify(context.get(), signature.data(), signature.size(), text.data(), text.size()) == 1;
+    return (algorithm != "ES256" || signature.size() == es256_size) && is_signing_key(jwk, algorithm) && is_signed_by(token, jwk);
   };
   const auto keys = key_set.find("keys");
   if (keys == key_set.end() || std::none_of(keys->begin(), keys->end(), has_made_it))

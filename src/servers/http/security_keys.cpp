@@ -8,6 +8,7 @@
 
 #include "client/operation/report.h"
 #include "core/base/bounded_json.h"
+#include "core/clinical/base64.h"
 #include "core/crypto/hash.h"
 #include "host/store/durable_file.h"
 
@@ -28,17 +29,6 @@ T number_at(ByteView bytes, std::size_t at) {
   return number;
 }
 
-// Returns base64url without padding, as browsers write a challenge.
-std::string in_base64url(ByteView bytes) {
-  std::string text(bytes.size() * 2 + 4, '\0');
-  const int size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), bytes.data(), static_cast<int>(bytes.size()));
-  text.resize(static_cast<std::size_t>(size));
-  std::ranges::replace(text, '+', '-');
-  std::ranges::replace(text, '/', '_');
-  std::erase(text, '=');
-  return text;
-}
-
 tl::expected<void, KeyFault> check_answer(const KeyAnswer& answer, std::string_view type, ByteView challenge, const WebSite& site) {
   const auto client = parse_json(as_text(answer.client_data));
   const auto said = [&](const char* key) {
@@ -48,7 +38,7 @@ tl::expected<void, KeyFault> check_answer(const KeyAnswer& answer, std::string_v
   if (!client.is_object() || said("type") != type || answer.authenticator_data.size() <= counter_at + 3) {
     return tl::unexpected(KeyFault::malformed);
   }
-  if (said("challenge") != in_base64url(challenge)) return tl::unexpected(KeyFault::challenge);
+  if (said("challenge") != to_base64url(challenge)) return tl::unexpected(KeyFault::challenge);
   const bool is_ours = std::ranges::equal(sha256(as_bytes(site.host)), ByteView(answer.authenticator_data).first(flags_at));
   const auto frame = client.find("crossOrigin");
   const bool is_in_frame = frame != client.end() && *frame != false;
