@@ -8,6 +8,7 @@
 #include "app/command_line.h"
 #include "app/command_names.h"
 #include "client/operation/operation.h"
+#include "core/clinical/charset.h"
 #include "host/formats/text_decoding.h"
 #include "host/store/durable_file.h"
 
@@ -73,6 +74,8 @@ Result<std::string> bare_setting(const std::string& name, std::string_view text)
   }
   if (value.empty()) return failure("{0} is missing a value", {name});
   if (std::ranges::any_of(value, [](unsigned char one) { return one < ' '; })) return failure("{0} has an invalid value", {name});
+  // Comments may be in any character set.
+  if (clinical::first_invalid_byte(value) != std::string_view::npos) return failure("{0} is not UTF-8: save the file as UTF-8", {name});
   return std::string(value);
 }
 
@@ -117,7 +120,8 @@ tl::unexpected<Failure> at_config_line(std::size_t number, const Failure& what) 
 }
 
 Result<std::vector<std::string>> split_config(std::string_view bytes) {
-  TRY(const std::string text, formats::decoded_text(bytes));
+  TRY(std::string text, formats::without_utf16(bytes));
+  while (text.starts_with(clinical::utf8_mark)) text.erase(0, clinical::utf8_mark.size());
   const char line_end = text.find('\n') == std::string::npos ? '\r' : '\n';
   std::vector<std::string> lines;
   std::istringstream stream(text);

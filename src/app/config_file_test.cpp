@@ -50,6 +50,7 @@ TEST(config_file, is_read_as_windows_saves_it) {
   for (const std::string& file : {text, "\xef\xbb\xbf" + text, wide, "# \xd2\xbd\xd4\xba\r\n" + text, "# caf\xe9\r\n" + text}) {
     EXPECT_EQ(configured_by(file), "--threads=4|--dir=h1");
   }
+  EXPECT_EQ(configured_by("dir = caf\xe9"), "line 1: dir is not UTF-8: save the file as UTF-8");
 }
 
 TEST(config_file, names_the_line_and_the_mistake) {

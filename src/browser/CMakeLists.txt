@@ -81,7 +81,7 @@ wallet_unit(core clinical
   core/clinical/ chart dates document_entries dosage entry finding_entries format medicine_entries merging missed_entries
     allergens elements line_groups links names ranges ranking replaced_documents reports scopes stops summary unconfirmed
     ageing original patient_statements person presentation record_findings record_heading record_view source_state
-    base64 code_status mentions plain_names search proposal security_labels resources result_entries terminology topics updates value versions)
+    base64 charset frozen_charset code_status mentions plain_names search proposal security_labels resources result_entries terminology topics updates value versions)
 
 add_executable(linked)
 target_link_libraries(linked PRIVATE core)

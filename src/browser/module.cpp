@@ -1,5 +1,6 @@
 // Is the wallet in a browser: one function, call(name, json), over the table of operations that the command line and
 // `caduceus patient serve` have, and the ways into a wallet.
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "browser/connection.h"
@@ -22,6 +23,7 @@
 #include "client/patient/recovery.h"
 #include "client/patient/wallet_backup.h"
 #include "client/words/message_trace.h"
+#include "core/clinical/charset.h"
 #include "core/roles/patient/document_copies.h"
 #include "core/roles/patient/patient_recovery.h"
 #include "core/roles/patient/record_queue.h"
@@ -122,12 +124,17 @@ Result<Report> content(const std::string& what) {
   if (const auto record = find_record(*wallet, what); record && !record->erased && record->notice.size > roles::AskPart::part_bytes &&
                                                       !roles::patient::bytes_on_device(wallet->step(), record->htxm())) {
     found = {record->notice.media_type.value, file_name_of(*record, saved_number(wallet->step(), *record)), {}};
-    TRY_VOID(receive_own(*wallet, *record, give_to_page));
+    TRY_VOID(receive_own(*wallet, *record, [&](ByteView piece) {
+      // The first piece tells a text's character set. It is cut where no character of several bytes can be.
+      if (found.bytes.empty())
+        found.bytes.assign(piece.begin(), std::find_if(piece.rbegin(), piece.rend(), [](Byte one) { return one <= ' '; }).base());
+      return give_to_page(piece);
+    }));
   } else {
     TRY(found, content_of(*wallet, what));
     TRY_VOID(give_to_page(found.bytes));
   }
-  return Report{{"media_type", "", found.media_type}, {"file_name", "", found.file_name}};
+  return Report{{"media_type", "", clinical::shown_media_type(found.media_type, as_text(found.bytes))}, {"file_name", "", found.file_name}};
 }
 
 Result<Report> backup_file(const SecretBytes& password) {

@@ -21,9 +21,10 @@ add_library(valijson INTERFACE)
 target_include_directories(valijson SYSTEM INTERFACE ${VALIJSON})
 caduceus_library(fhir
   HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/forms.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
-          fhir/validate.h fhir/visits.h fhir/json_edit.h fhir/labels.h fhir/ips_profiles.h fhir/preconditions.h
+          fhir/validate.h fhir/visits.h fhir/json_edit.h fhir/labels.h fhir/ips_profiles.h fhir/preconditions.h fhir/text_conversion.h
   SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
           fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp fhir/json_edit.cpp fhir/labels.cpp fhir/ips_profiles.cpp
+          fhir/text_conversion.cpp
   USES base clinical nlohmann_json::nlohmann_json
   PRIVATE_USES valijson)
 
@@ -59,7 +60,7 @@ caduceus_library(formats
 
 caduceus_test(formats
   SOURCES formats/any_file_test.cpp formats/cda_test.cpp formats/current_reading_test.cpp formats/interop_test.cpp formats/unwrapping_test.cpp formats/zip_writer_test.cpp
-          formats/hl7v2_quotes_test.cpp
+          formats/hl7v2_quotes_test.cpp formats/text_decoding_test.cpp
   USES formats)
 
 find_package(PNG 1.6 REQUIRED)

@@ -102,6 +102,21 @@ async function givesADoctorTheChartAndTheOriginal() {
   }
 }
 
+async function writesATextInWindows1252() {
+  const typed = 'Levothyroxine 50 µg daily';
+  const saved = Buffer.from(typed, 'latin1');
+  const file = net.file('note.txt', saved);
+  assert.match((await net.attemptOf('dr-lee', 'doctor', 'write', ...card, file)).err, /declares no character set.*--charset/);
+  const { records } = await net.of('dr-lee', 'doctor', 'write', ...card, file, '--charset', 'windows-1252');
+  assert.equal(records[0].title, 'note.txt');
+  await eventually('the wallet has the text', async () => {
+    await wallet('sync');
+    return (await wallet('records')).records.length === 3;
+  });
+  const { files } = await wallet('read', '--all', '--out', net.path('all'));
+  assert.deepEqual(readFileSync(files.find((one) => one.endsWith('.txt'))), saved);
+}
+
 async function showsTheDocument() {
   await net.startPages(patient);
   const browser = await openBrowser();
@@ -113,6 +128,8 @@ async function showsTheDocument() {
     for (const words of ['Cefazolin', 'derived from the original', 'Recovered well.']) await person.sees(words);
     await person.look();
     assert.deepEqual(readFileSync((await person.saves(() => person.press('original.xml'))).path), original);
+    await person.go('records', 'h1:2.1');
+    await person.sees('Levothyroxine 50 µg daily');
     assert.deepEqual(wrong, []);
   } finally {
     await browser.close();
@@ -125,6 +142,7 @@ await runAndReset(net, async () => {
   importsAStudyLargerThanMemory();
   await writes();
   await givesThePatientTheOriginal();
+  await writesATextInWindows1252();
   await showsTheDocument();
   await givesADoctorTheChartAndTheOriginal();
   await net.down();

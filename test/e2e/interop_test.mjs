@@ -300,7 +300,7 @@ async function savedVariants() {
     assert.deepEqual(statuses(answer), [200, 200]);
     for (const { response } of answer.entry) await get(response.location);
   }
-  assert.match((await post(400, '', Buffer.from(text, 'latin1'))).text, /1252/);
+  assert.match((await post(400, '', Buffer.from(text, 'latin1'))).text, /not UTF-8/);
   assert.match((await post(400, '', text.replace(/\]\n\}$/, '],\n}'))).text, /line \d+/);
   assert.match((await post(400, '', gzipSync(text).subarray(0, 50), gzip)).text, /gzip/);
   assert.match((await post(415, '', text, { 'content-encoding': 'br' })).text, /gzip/);

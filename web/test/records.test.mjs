@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { chart, entry, line, shown } from "./chart_fixture.mjs";
 import { load } from "./load.mjs";
 
-const { decodeBase64, textOf } = await load("records/documents.ts");
+const { decodeBase64 } = await load("records/documents.ts");
 const { runsOf } = await load("records/record_view.tsx");
 const { drawChart, drawRecord, drawRecordList } = await load("../test/draw.tsx");
 
@@ -131,12 +131,7 @@ test("tables and lists keep the order of their entries", () => {
   assert.deepEqual(runsOf(entries), [entries.slice(0, 2), [entries[2]], [entries[3]]]);
 });
 
-test("an attachment's text is read in any usual encoding, and markup becomes text", () => {
-  assert.equal(textOf(Buffer.from("c7e0c3b9cbd8", "hex"), "text/plain"), "青霉素");
-  assert.equal(textOf(Buffer.from("\ufeff青霉素", "utf16le"), "text/plain"), "青霉素");
-  const page = "<div><p>Takes &lt;5 mg&gt; of<br/>iron</p><script>alert(1)</script><ul><li>daily</li></ul></div>";
-  assert.equal(textOf(Buffer.from(page), "text/html"), "Takes <5 mg> of\niron\ndaily");
-  assert.equal(textOf(Buffer.from("%PDF"), "application/pdf"), "");
+test("an attachment that is not base64 has no bytes", () => {
   for (const data of ["", "no base64!"]) assert.equal(decodeBase64(data), undefined);
 });
 

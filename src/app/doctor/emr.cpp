@@ -80,10 +80,12 @@ Result<void> import(const EmrImportOptions& options) {
 
 struct EmrChartOptions : LanguageOption {
   std::vector<std::filesystem::path> files;
+  std::string charset;
   bool as_json = false;
 
   void declare(const Command& command) {
     command.add_option("files", files, "One patient's FHIR, CDA, HL7 v2 or ZIP files, or directories of them, oldest first").required();
+    declare_charset(command, charset);
     declare_language(command);
     command.add_flag("--json", as_json, "Print the chart as one JSON object");
   }
@@ -91,7 +93,7 @@ struct EmrChartOptions : LanguageOption {
 
 Result<void> print_chart_of_files(const EmrChartOptions& options) {
   const ImportSession session(language_of(options.language));
-  TRY(const Report report, untyped(chart_of_files(session, options.files, wall_clock())));
+  TRY(const Report report, untyped(chart_of_files(session, options.files, wall_clock(), options.charset)));
   session.tell("");  // erases the progress
   return show_report(options.as_json, report);
 }

@@ -4,9 +4,11 @@
 
 #include "app/hospital/hospital_commands.h"
 #include "app/party_commands.h"
+#include "client/doctor/emr_import.h"
 #include "client/hospital/desk.h"
 #include "client/import/folder_import.h"
 #include "core/crypto/hash.h"
+#include "host/formats/text_decoding.h"
 #include "host/runtime/sealed_tables.h"
 
 namespace caduceus {
@@ -15,6 +17,7 @@ namespace {
 struct HospitalImportOptions : SessionOptions<Desk> {
   std::filesystem::path input;
   std::string source = "ehr";
+  std::string charset;
   std::filesystem::path scratch;
   std::filesystem::path report;
 
@@ -22,6 +25,7 @@ struct HospitalImportOptions : SessionOptions<Desk> {
     command.add_option("input", input, "A directory with a FHIR Bulk Data export, or with FHIR, CDA, HL7 v2 or DICOM files").required();
     command.add_option("--source", source, "The system that made the files; use the name of its token if it also sends live data")
         .shows_default();
+    declare_charset(command, charset);
     command.add_option("--scratch", scratch, "A directory for temporary data; by default within the data directory");
     command.add_option("--report", report, "List all problems and warnings in this file, as JSON lines").makes_file();
     SessionOptions::declare(command);
@@ -29,6 +33,7 @@ struct HospitalImportOptions : SessionOptions<Desk> {
 };
 
 Result<void> run_hospital_import(const HospitalImportOptions& options) {
+  TRY_VOID(formats::check_charset(options.charset));
   TRY(const auto desk, options.open());
   TRY_VOID(desk->check_node());
   TRY_VOID((words_in<1, IntakeSource::longest_name>(*desk, "--source", options.source)));
@@ -44,11 +49,13 @@ Result<void> run_hospital_import(const HospitalImportOptions& options) {
     details = [&](const std::string& line) { report << line << '\n'; };
   }
   importing::Tally tally(desk->language(), [&](const std::string& line) { desk->tell(line); }, details);
-  importing::NodeTarget node(*desk, {options.source, true, desk->language()}, tally);
+  importing::NodeTarget node(
+      *desk, {.name = options.source, .is_back_catalogue = true, .language = desk->language(), .charset = options.charset}, tally);
   const std::filesystem::path journal = state / to_hex(sha256(as_bytes(options.source)));
   // A thread waits for the node about half of its time. More than eight would only queue at the node's event loop, ahead of doctors.
   const std::size_t threads = std::clamp(2 * std::thread::hardware_concurrency(), 2U, 8U);
-  TRY_VOID(importing::import_folder({options.input, options.scratch.empty() ? state : options.scratch, journal}, node, tally, threads));
+  TRY_VOID(importing::import_folder({options.input, options.scratch.empty() ? state : options.scratch, journal}, node, tally, threads,
+                                    options.charset));
   TRY(Report summary, untyped<importing::FolderImportOutput>(tally.report()));
   if (!report.flush()) summary.missing = desk->say(Failure("cannot write {0}: is the disk full?", {options.report.string()}));
   return show_report(options.json, summary);

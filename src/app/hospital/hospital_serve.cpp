@@ -35,6 +35,7 @@
 #include "client/network/sup_client.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
 #include "core/roles/hospital/restore/endings_journal.h"
+#include "host/formats/text_decoding.h"
 #include "host/hospital/chain_mirror.h"
 #include "host/hospital/hospital_node.h"
 #include "host/hospital/journal_barrier.h"
@@ -111,6 +112,7 @@ struct HospitalServeOptions : LanguageOption {
   PagesOptions pages;
   DoorOptions door;
   MllpOptions mllp;
+  std::string charset;
   NotificationOptions notifications;
   std::vector<std::string> proxies;
   std::string metrics;
@@ -141,6 +143,9 @@ struct HospitalServeOptions : LanguageOption {
     pages.declare(command);
     door.declare(command);
     mllp.declare(command);
+    command.add_option(
+        "--charset", charset,
+        "The character set of text from --fhir and --mllp that is not UTF-8 and declares none, such as windows-1252 or GB18030");
     notifications.declare(command);
     command
         .add_option("--trusted-proxy", proxies,
@@ -259,7 +264,7 @@ SuccessorTokens::Options successor_options(const std::string& authority, const M
 Result<std::unique_ptr<FeedServer>> open_feed(const HospitalServeOptions& options, const Network& network, const SecretBytes& passphrase) {
   if (!options.fhir.is_on()) return nullptr;
   TRY(const HttpPlace place, options.fhir.place(options));
-  return FeedServer::open(place, HospitalFolder(options.directory), network, passphrase, language_of(options.language));
+  return FeedServer::open(place, HospitalFolder(options.directory), network, passphrase, language_of(options.language), options.charset);
 }
 
 Result<std::unique_ptr<HospitalMonitor>> open_monitor(const HospitalServeOptions& options, const HospitalConfig& config,
@@ -286,6 +291,8 @@ Result<void> check_listeners(const HospitalServeOptions& options, ListenerCheck&
   TRY_VOID(check({"gateway", "door"}, options.door.place, options.door.listens_at(options)));
   if (options.fhir.is_on()) TRY_VOID(check({"fhir"}, options.fhir.fhir, options.fhir.place(options)));
   TRY_VOID(check({"mllp"}, options.mllp.place, options.mllp.listens_at()));
+  if (const auto known = formats::check_charset(options.charset); !known)
+    return at_setting(options.config_file, {"charset"}, options.charset, known.error());
   for (const std::string& proxy : options.proxies) {
     const auto parsed = TrustedProxies::parse(std::vector{proxy});
     if (!parsed) return at_setting(options.config_file, {"trusted-proxy"}, proxy, parsed.error());
@@ -356,7 +363,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
 
   TRY_VOID(adopt_restored_doctors(folder.path(), options.pages.doctors));
   TRY(const auto monitor, open_monitor(options, config, secrets.known));
-  TRY(const auto mllp, options.mllp.open(network, secrets));
+  TRY(const auto mllp, options.mllp.open(network, secrets, options.charset));
   TRY(const auto feed, open_feed(options, network, passphrase));
   std::unique_ptr<HospitalPages> pages;  // ends after the node, and then waits for no answer of it
   if (!options.pages.place.empty()) {

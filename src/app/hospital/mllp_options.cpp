@@ -35,14 +35,15 @@ Result<HttpPlace> MllpOptions::listens_at() const {
   return *std::move(at);
 }
 
-Result<std::unique_ptr<mllp::Listener>> MllpOptions::open(const Network& network, const MemberSecrets& hospital) const {
+Result<std::unique_ptr<mllp::Listener>> MllpOptions::open(const Network& network, const MemberSecrets& hospital,
+                                                          const std::string& charset) const {
   constexpr std::size_t workers = 4;
   if (place.empty()) return nullptr;
   TRY(const HttpPlace at, listens_at());
   std::vector<mllp::Responder> responders(workers);
   for (mllp::Responder& one : responders) {
-    one = [node = std::make_shared<RecordsClient>(network, hospital.credentials()), self = hospital.known.identity,
-           allowed = senders](const mllp::Block& block) { return mllp::receive({*node, self}, block, allowed); };
+    one = [node = std::make_shared<RecordsClient>(network, hospital.credentials()), self = hospital.known.identity, allowed = senders,
+           charset](const mllp::Block& block) { return mllp::receive({*node, self}, block, allowed, charset); };
   }
   return mllp::Listener::open(at, client_ca, std::move(responders));
 }

@@ -16,7 +16,8 @@ struct MllpOptions {
   // Errors: the address or a sender is malformed.
   [[nodiscard]] Result<HttpPlace> listens_at() const;
   // Returns null without --mllp.
-  [[nodiscard]] Result<std::unique_ptr<mllp::Listener>> open(const Network& network, const MemberSecrets& hospital) const;
+  [[nodiscard]] Result<std::unique_ptr<mllp::Listener>> open(const Network& network, const MemberSecrets& hospital,
+                                                             const std::string& charset) const;
   [[nodiscard]] Shown shown(const mllp::Listener& listener) const;
 };
 

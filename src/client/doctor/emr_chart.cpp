@@ -13,9 +13,9 @@ class FileCharter {
  public:
   FileCharter(const Session& session, Time now) : session_(session), input_{{}, {}, {}, session.language(), seconds_at(now)} {}
 
-  void add(const ImportUnit& unit) {
+  void add(const ImportUnit& unit, const std::string& charset) {
     const std::string path = one_line(unit.path().string());
-    const auto reading = read_unit(session_, unit, EmrFolder(std::filesystem::path()));
+    const auto reading = read_unit(session_, unit, EmrFolder(std::filesystem::path()), charset);
     if (!reading) {
       report_.output.failed.push_back({path, one_line(reading.error().message)});
       refuse(import_in_words(input_.language, unit.path(), reading.error().message));
@@ -78,10 +78,11 @@ class FileCharter {
 
 }  // namespace
 
-Result<Reported<ChartOfFiles>> chart_of_files(const Session& session, const std::vector<std::filesystem::path>& paths, Time now) {
+Result<Reported<ChartOfFiles>> chart_of_files(const Session& session, const std::vector<std::filesystem::path>& paths, Time now,
+                                              const std::string& charset) {
   TRY(const auto units, files_in(session, paths).map(import_units));
   FileCharter charter(session, now);
-  for (const ImportUnit& unit : units) charter.add(unit);
+  for (const ImportUnit& unit : units) charter.add(unit, charset);
   return std::move(charter).finish(units.size());
 }
 

@@ -21,6 +21,6 @@ struct ChartOfFiles {
 
 // A file that cannot be imported is a gap of the chart, and sets Report::missing. Errors: a folder cannot be read.
 [[nodiscard]] Result<Reported<ChartOfFiles>> chart_of_files(const Session& session, const std::vector<std::filesystem::path>& paths,
-                                                            Time now);
+                                                            Time now, const std::string& charset = {});
 
 }  // namespace caduceus

@@ -112,7 +112,7 @@ Result<Imported> import_documents(const Session& session, const std::filesystem:
   };
   for (fhir::Emr& emr : records) {
     describe(emr, words);
-    TRY_VOID(folder.add(emr, file));
+    TRY_VOID(folder.add(emr, file, words.charset));
     if (reading.format != formats::Format::other) imported.lines.push_back("  " + clinical::joined({emr.title, emr.patient}, " · "));
     warn(emr.media_type == "application/json" && emr.advice.empty() ? in_english(Phrase::import_no_fhir) : emr.advice);
   }
@@ -165,9 +165,10 @@ Result<void> EmrFolder::make(const Session& session) const {
   return make_folder(folder_);
 }
 
-Result<void> EmrFolder::add(const fhir::Emr& emr, const std::filesystem::path& source) {
+Result<void> EmrFolder::add(const fhir::Emr& emr, const std::filesystem::path& source, const std::string& charset) {
   json shown{{"media_type", emr.media_type}, {"title", emr.title},     {"date", emr.date},         {"keywords", emr.keywords},
              {"encounter", emr.encounter},   {"patient", emr.patient}, {"source", source.string()}};
+  if (!charset.empty()) shown["charset"] = charset;
   if (!folder_.empty()) {
     const auto* bytes = std::get_if<Bytes>(&emr.content);
     const char* const own_name = emr.media_type.ends_with("json") ? "record.json" : "record.bin";  // the latter was in an archive
@@ -226,10 +227,16 @@ Result<void> copy_durably(const std::filesystem::path& from, const std::filesyst
   return {};
 }
 
+void declare_charset(const Command& command, std::string& charset) {
+  command.add_option("--charset", charset,
+                     "The character set of text that is not UTF-8 and declares none, such as windows-1252 or GB18030");
+}
+
 void EmrWords::declare(const Command& command) {
   command.add_option("--title", title, "The title of a file that is not FHIR, such as a text or an image");
   command.add_option("--date", date, "The date to put before the title: 2023, 2023-05 or 2023-05-17").may_be_date();
   command.add_option("--keyword", keywords, "A keyword by which emergency doctors can find the record, such as an allergy").one_each_time();
+  declare_charset(command, charset);
 }
 
 Result<void> EmrWords::check(const Session& session, std::size_t files) const {
@@ -279,13 +286,14 @@ std::vector<ImportUnit> import_units(std::vector<std::filesystem::path> files) {
   return units;
 }
 
-Result<formats::Reading> read_unit(const Session& session, const ImportUnit& unit, const EmrFolder& folder,
+Result<formats::Reading> read_unit(const Session& session, const ImportUnit& unit, const EmrFolder& folder, const std::string& charset,
                                    const fhir::Recognise& recognise) {
   constexpr std::size_t every = 500;
   const auto progress = [&](std::size_t done, std::size_t all) {
     if (done % every == 0) session.tell(session.say(Phrase::resources_read, {std::to_string(done), std::to_string(all)}));
   };
-  auto reading = unit.is_export ? formats::read_export(unit.files) : formats::read_any(unit.files, {folder.path(), progress, recognise});
+  auto reading = unit.is_export ? formats::read_export(unit.files, charset)
+                                : formats::read_any(unit.files, {folder.path(), progress, recognise, charset});
   if (!reading) return failure(in_english(Phrase::import_cannot, {unit.path().string(), reading.error().message}));
   return reading;
 }
@@ -304,7 +312,7 @@ std::vector<std::string> unread_warnings(const formats::Reading& reading) {
 Result<Imported> import_file(const Session& session, const ImportUnit& unit, const EmrWords& words, EmrFolder& folder,
                              const fhir::Recognise& recognise) {
   const std::filesystem::path file = unit.path();
-  TRY(formats::Reading reading, read_unit(session, unit, folder, recognise));
+  TRY(formats::Reading reading, read_unit(session, unit, folder, words.charset, recognise));
   if (reading.format != formats::Format::fhir) return import_documents(session, file, std::move(reading), words, folder);
   const fhir::ImportedBundle* const bundle = &reading.imported;
   const std::string name = shown_text(file.string(), 200) + ": ";

@@ -30,7 +30,7 @@ class EmrFolder {
 
   // Makes the folder. Errors: there are records in it already.
   [[nodiscard]] Result<void> make(const Session& session) const;
-  [[nodiscard]] Result<void> add(const fhir::Emr& emr, const std::filesystem::path& source);
+  [[nodiscard]] Result<void> add(const fhir::Emr& emr, const std::filesystem::path& source, const std::string& charset = {});
   [[nodiscard]] Result<void> add(const fhir::RefusedResource& refused, const std::filesystem::path& source);
   void warn(const std::filesystem::path& source, const std::string& resource, const std::string& text);
   // Notes a file that gave no record.
@@ -61,12 +61,16 @@ struct EmrWords {
   std::string title;
   std::string date;
   std::vector<std::string> keywords;
+  std::string charset;  // also counts for attachments, so FHIR may have it
 
   void declare(const Command& command);
   // Errors: no date, a keyword that is too long for the patient's index, or one title for several files.
   [[nodiscard]] Result<void> check(const Session& session, std::size_t files) const;
   [[nodiscard]] bool is_empty() const { return title.empty() && date.empty() && keywords.empty(); }
 };
+
+// Declares --charset.
+void declare_charset(const Command& command, std::string& charset);
 
 // Whether it is a year, a month or a day, as FHIR writes it.
 [[nodiscard]] bool is_date(std::string_view text);
@@ -92,7 +96,7 @@ struct Reading;
 }
 // Reads a unit without storing anything but a study's archive. Errors: in English, as for import_file().
 [[nodiscard]] Result<formats::Reading> read_unit(const Session& session, const ImportUnit& unit, const EmrFolder& folder,
-                                                 const fhir::Recognise& recognise = {});
+                                                 const std::string& charset, const fhir::Recognise& recognise = {});
 // Says in English what a reading leaves to people: unread parts, and attachments that did not come.
 [[nodiscard]] std::vector<std::string> unread_warnings(const formats::Reading& reading);
 

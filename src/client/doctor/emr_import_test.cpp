@@ -8,6 +8,7 @@
 #include "host/fhir/bundle.h"
 #include "host/fhir/file.h"
 #include "host/fhir/test_bundles.h"
+#include "host/formats/any_file.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus {
@@ -30,9 +31,9 @@ TEST(import_words, are_those_of_a_refused_json_file) {
   EXPECT_TRUE(refusal(search(R"("link":[{"relation":"next"}],)")).starts_with("这只是搜索结果的一页，有 1 个条目：请"));
   EXPECT_TRUE(
       refusal(fhir::bundle_of({R"({"resourceType":"Patient","id":"p","name":[{"family":["Li"]}]})"})).starts_with("这是 FHIR DSTU2"));
-  const std::string old =
-      fhir::bundle_of({"{\"resourceType\":\"Patient\",\"id\":\"p\",\"name\":[{\"family\":\"Gr\xfcnwald\",\"given\":[\"Zo\xeb\"]}]}"});
-  EXPECT_TRUE(refusal(old).starts_with("它似乎是 Windows-1252 编码")) << refusal(old);
+  const std::string letter = "M\xfcller";
+  const std::string why = formats::read_any(formats::NamedBytes{as_bytes(letter)}).error().message;
+  EXPECT_TRUE(import_in_words(Language::chinese, why).starts_with("其文本不是 UTF-8 编码")) << why;
 }
 
 TEST(import_words, are_those_of_a_refused_file) {

@@ -106,8 +106,8 @@ bool ask_register(DoctorSession& session, std::optional<Identity> patient) {
   return true;
 }
 
-std::vector<Person> subjects_in(const std::filesystem::path& file, const std::string& media_type) {
-  if (const auto heading = formats::heading_of_record(file, media_type)) return {heading->patient};
+std::vector<Person> subjects_in(const std::filesystem::path& file, const std::string& media_type, const std::string& charset) {
+  if (const auto heading = formats::heading_of_record(file, media_type, {charset, true})) return {heading->patient};
   if (media_type != "application/fhir+json") return {};
   const auto bytes = read_whole(file, fhir::most_records_size);
   if (!bytes) return {};

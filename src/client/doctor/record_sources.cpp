@@ -1,5 +1,6 @@
 // Reads what a doctor's records come from: files, and what was imported of them. `doctor check` says what `doctor write`
 // would do with these, and whose they seem to be, and writes nothing.
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "client/doctor/doctor_delivery.h"
@@ -63,12 +64,14 @@ Result<Sources> read_import(const Session& session, const std::filesystem::path&
   const auto wrong = session.fail(Phrase::not_an_import, {path.string()});
   if (!index.is_object() || !index.contains("records") || !index["records"].is_array()) return wrong;
   std::vector<RecordSource> all;
+  std::map<std::filesystem::path, std::string> charsets;
   for (const json& record : index["records"]) {
     const std::string file = text_in(record, "file"), media_type = text_in(record, "media_type");
     if (file.empty() || media_type.empty()) return wrong;
     // The file's name alone counts: an index does not reach into other folders.
     all.push_back({emr / std::filesystem::path(file).filename(), shortened(text_in(record, "title"), 256), text_in(record, "date"),
                    media_type, shortened(one_line(text_in(record, "patient")), 256), note_in(record)});
+    charsets[all.back().file] = text_in(record, "charset");
   }
   Sources sources{{}, left_out_in(session, index)};
   for (const std::uint64_t number : only) {
@@ -80,7 +83,7 @@ Result<Sources> read_import(const Session& session, const std::filesystem::path&
   if (only.empty()) sources.records = std::move(all);
   if (sources.records.size() > 4096) return session.fail(Phrase::too_many_records);
   for (RecordSource& source : sources.records) {
-    source.subjects = subjects_in(source.file, source.media_type);
+    source.subjects = subjects_in(source.file, source.media_type, charsets[source.file]);
     if (source.subjects.empty() && !source.patient.empty()) source.subjects.push_back({{source.patient}, {}, {}, {}, {}});
   }
   return sources;

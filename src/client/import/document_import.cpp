@@ -14,12 +14,13 @@ bool is_replacement(const formats::Heading& heading) { return heading.replaces !
 
 bool is_training(const formats::Heading& message) { return message.title.starts_with("[TEST]"); }
 
-Result<formats::Reading> read_files(const formats::FileGroup& files, const formats::ReadOptions& options = {}) {
+Result<formats::Reading> read_files(const formats::FileGroup& files, const formats::ReadOptions& options) {
   TRY(InputFile first, InputFile::open(files.front()));
   if (!first.is_gzipped()) return formats::read_any(files, options);
   TRY(const std::string text, first.rest(fhir::most_bundle_size));
   if (text.size() > fhir::most_bundle_size) return failure("unpack this file first");
-  TRY(formats::Reading reading, formats::read_any(formats::NamedBytes{as_bytes(text), files.front().stem().string()}));
+  TRY(formats::Reading reading,
+      formats::read_any(formats::NamedBytes{as_bytes(text), files.front().stem().string()}, {.charset = options.charset}));
   if (reading.format == formats::Format::dicom) return failure("unpack this file first");
   return reading;
 }
@@ -27,7 +28,7 @@ Result<formats::Reading> read_files(const formats::FileGroup& files, const forma
 }  // namespace
 
 Result<bool> DocumentImport::add(const std::string& name) {
-  const auto reading = read_files({run_.root / name});
+  const auto reading = read_files({run_.root / name}, {.charset = run_.charset});
   if (!reading) {
     run_.tally.skip(formats::is_about_another(reading.error()) ? Skip::conflict : Skip::unreadable, name, reading.error());
     return true;
@@ -111,7 +112,7 @@ Result<void> DocumentImport::send_files(const std::string& member, const formats
   TRY_VOID(check_room(run_.scratch, bytes));
   TRY(const FileDescriptor archive, is_study ? open_unnamed_file(run_.scratch) : FileDescriptor(-1));
   const std::string name = files.front().lexically_relative(run_.root).string();
-  auto reading = read_files(files, {"/proc/self/fd/" + std::to_string(archive.get())});
+  auto reading = read_files(files, {.scratch = "/proc/self/fd/" + std::to_string(archive.get()), .charset = run_.charset});
   if (!reading) {
     run_.tally.skip(Skip::unreadable, name, reading.error());
     return {};

@@ -3,6 +3,8 @@
 #include "client/import/document_import.h"
 #include "client/import/input_file.h"
 #include "client/import/resource_import.h"
+#include "host/fhir/text_conversion.h"
+#include "host/formats/text_decoding.h"
 
 namespace caduceus::importing {
 namespace {
@@ -14,10 +16,8 @@ constexpr std::string_view file_list = "files", blanks = " \t\r\n";
 // Files are read in this order.
 enum class FileKind : std::uint8_t { patient_lines, lines, json, document, ignored };
 
-// Returns the text as UTF-8 if it is UTF-16, without a byte order mark and surrounding white space.
+// Returns the text without a byte order mark and surrounding white space.
 std::string bare_json(std::string text) {
-  const fhir::Encoding encoding = fhir::encoding_of(std::string_view(text).substr(0, 4));
-  if (encoding == fhir::Encoding::utf16le || encoding == fhir::Encoding::utf16be) text = fhir::utf8_of_utf16(text, encoding);
   text.erase(0, text.find_first_not_of(blanks, text.starts_with("\xef\xbb\xbf") ? 3 : 0));
   text.erase(text.find_last_not_of(blanks) + 1);
   return text;
@@ -25,7 +25,7 @@ std::string bare_json(std::string text) {
 
 // Goes by content, since some servers give their files no extension.
 FileKind kind_of(const std::string& name, std::string_view beginning) {
-  const std::string text = bare_json(std::string(beginning));
+  const std::string text = bare_json(fhir::narrowed_text(beginning));
   const auto has = [&](std::string_view word) { return text.find(word) != std::string::npos; };
   const bool is_named_lines = name.find(".ndjson") != std::string::npos || name.find(".jsonl") != std::string::npos;
   const bool is_json = text.starts_with('{') || text.starts_with('[');
@@ -116,6 +116,8 @@ class FolderImport {
   Result<void> add_json(Result<std::string> text, const std::string& where) {
     if (!text) return skip(where, text.error());
     if (text->size() > fhir::most_bundle_size) return skip(where, Failure("more than 64 MiB in one piece: export it as NDJSON in UTF-8"));
+    text = formats::without_utf16(*text);
+    if (!text) return skip(where, text.error());
     std::string bare = bare_json(*std::move(text));
     return bare.empty() ? Result<void>() : resources_.add(std::move(bare), where);
   }
@@ -129,7 +131,7 @@ class FolderImport {
 
 }  // namespace
 
-Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally, std::size_t threads) {
+Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally, std::size_t threads, const std::string& charset) {
   std::error_code error;
   const fs::path input = fs::canonical(paths.input, error);
   if (error) return failure("cannot open {0}: {1}", {paths.input.string(), Failure(error.message())});
@@ -139,7 +141,7 @@ Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tall
   TRY(Spool index, Spool::create(paths.scratch));
   TRY(Journal journal, Journal::open(paths.journal, paths.scratch));
   const fs::path root = is_directory ? input : input.parent_path();
-  Run run{root, paths.scratch, target, tally, std::move(journal), std::move(lists), std::move(index), BatchQueue(threads)};
+  Run run{root, paths.scratch, target, tally, std::move(journal), std::move(lists), std::move(index), BatchQueue(threads), charset};
   FolderImport folder(run);
   TRY_VOID(folder.list(is_directory ? fs::path() : input.filename()));
   TRY_VOID(folder.import());

@@ -13,6 +13,7 @@ struct ImportPaths {
 
 // A bad file or resource is counted in the tally, and stops nothing else. Failure: the input is missing or empty, or the
 // target or the scratch directory failed. So many `threads` send batches, while the caller's reads and sorts the files.
-[[nodiscard]] Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally, std::size_t threads);
+[[nodiscard]] Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally, std::size_t threads,
+                                         const std::string& charset = {});
 
 }  // namespace caduceus::importing

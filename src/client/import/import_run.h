@@ -16,6 +16,7 @@ struct Run {
   Spool lists;  // has many items for each key
   Spool index;  // has few items for each key
   BatchQueue queue;
+  std::string charset;  // of text that is not UTF-8 and declares none
   std::uint64_t queued = 0;  // items in `lists` that are to be sent
   std::uint64_t dequeued = 0;
 

@@ -131,7 +131,7 @@ Result<Outcomes> write_documents(NodeRows& rows, const IntakeSource& source, std
 }  // namespace intake
 
 std::vector<IntakeOutcome> Intake::take(const IntakeSource& source, std::span<const IntakeEntry> entries, Atomicity atomicity) {
-  const intake::SentEntries sent(entries, source.language);
+  const intake::SentEntries sent(entries, source.language, source.charset);
   clinical::Texts items;
   items.reserve(entries.size());
   for (const intake::SentEntry& one : sent.all) items.push_back(clinical::joined({one.resource().type, one.resource().id}, "/"));

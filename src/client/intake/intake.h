@@ -21,6 +21,7 @@ struct IntakeSource {
   std::string base{};  // the address that it sends to, which its absolute references may have
   std::string sender{};  // under which it is counted, if that is not its name
   bool retries_unresolved = false;  // an unresolved entry changes nothing and fails its transaction, since it will come again
+  std::string charset{};  // of attachments that are not UTF-8 and declare none
 };
 
 // Says what the sender means by a name that the node knows already.

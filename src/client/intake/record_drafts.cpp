@@ -182,10 +182,12 @@ fhir::Emr RecordDrafts::compose(const Bytes32& key, Draft& one, const SharedText
     }
   }
   fhir::Emr record = fhir::record_of(all);
-  if (formats::unwrap(record)) return record;
-  // Each new attachment was checked as it came. One that fails now blocks no correction, and the chart names it as unread.
+  // Each new attachment was checked as it came, and an earlier release may have stored the others.
+  const formats::Decoding stored{.is_stored = true};
+  if (formats::Expansion expansion(stored); formats::unwrap(record, expansion)) return record;
+  // One that fails now blocks no correction, and the chart names it as unread.
   auto bundle = formats::RecordBundle::of(as_text(std::get<Bytes>(record.content)));
-  if (formats::Expansion expansion; formats::unwrap(bundle, expansion, formats::Arrival::earlier)) {
+  if (formats::Expansion expansion(stored); formats::unwrap(bundle, expansion, formats::Arrival::earlier)) {
     const std::string text = bundle.text();
     if (bundle.entries.size() < fhir::most_entries && text.size() <= fhir::most_records_size)
       record.content = Bytes(text.begin(), text.end());

@@ -14,6 +14,8 @@ std::optional<clinical::Original> original_message(const fhir::Emr& record) {
   return original;
 }
 
+formats::Decoding decoding_of(const fhir::Emr& record) { return formats::stored_decoding(as_text(std::get<Bytes>(record.content))); }
+
 }  // namespace
 
 std::vector<IntakeDocument> documents_of(formats::Reading reading) {
@@ -35,7 +37,7 @@ std::vector<IntakeDocument> documents_of(formats::Reading reading) {
     one.replaces = key_of(reading.headings[i].replaces);
     const auto original = reading.format == formats::Format::cda ? std::nullopt : original_message(one.record);
     if (!original) continue;
-    one.orders = intake::orders_in(as_text(original->bytes));
+    one.orders = intake::orders_in(as_text(original->bytes), decoding_of(one.record));
     one.orders.is_alone = all.size() == 1;
     // The number of an MDM has its sender and its patient, so nobody reuses it.
     one.number = std::exchange(one.key, {});
@@ -47,7 +49,8 @@ std::vector<IntakeDocument> documents_of(formats::Reading reading) {
 
 IntakeDocument message_in(const fhir::Emr& record) {
   const auto original = original_message(record);
-  auto reading = formats::read_hl7v2_file(original ? ByteView(original->bytes) : ByteView());
+  if (!original) return {};
+  auto reading = formats::read_hl7v2_file(original->bytes, decoding_of(record));
   return reading ? std::move(documents_of(*std::move(reading)).front()) : IntakeDocument{};
 }
 

@@ -124,6 +124,7 @@ Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::Versio
     const std::string id = resource.id;
     resource = fhir::read_resource(examined.resource, given.resource);
     resource.id = id;
+    resource.text = formats::with_charsets(resource.text, expansion);
     read_people(examined.resource, entry);
   }
   TRY(entry.enclosed, entry.whole ? formats::unwrap(*entry.whole, expansion) : formats::enclosed_in(resource.text, expansion));
@@ -181,9 +182,9 @@ std::string alias_in(const std::string& reference) {
   return reference.substr(0, query + 1) + asked.front().system + "|" + asked.front().value;
 }
 
-SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language) : all(entries.size()) {
+SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language, const std::string& charset) : all(entries.size()) {
   fhir::VersionGuess version;
-  formats::Expansion expansion;
+  formats::Expansion expansion({charset});
   for (std::size_t i = 0; i < all.size(); ++i) {
     SentEntry& entry = all[i];
     entry.action = entries[i].action;

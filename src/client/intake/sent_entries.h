@@ -29,7 +29,7 @@ struct SentEntries {
   fhir::References references;
   std::multimap<std::string, std::size_t> by_alias;
 
-  SentEntries(std::span<const IntakeEntry> entries, Language language);
+  SentEntries(std::span<const IntakeEntry> entries, Language language, const std::string& charset);
   // Returns the entry that a reference means, which may be conditional.
   [[nodiscard]] std::optional<std::size_t> find(const std::string& reference, const SentEntry& from) const;
 };

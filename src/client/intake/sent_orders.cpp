@@ -91,8 +91,8 @@ std::set<std::string> threads_in(const v2::Message& message) {
 
 }  // namespace
 
-SentOrders orders_in(std::string_view message) {
-  const auto parsed = v2::parse_message(message);
+SentOrders orders_in(std::string_view message, const formats::Decoding& decoding) {
+  const auto parsed = v2::parse_message(message, decoding);
   if (!parsed) return {};
   SentOrders orders{.threads = threads_in(*parsed)};
   if (!is_among(parsed->type(), {"ORU", "OUL", "MDM"})) return orders;

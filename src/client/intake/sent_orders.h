@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/bytes.h"
+#include "host/formats/text_decoding.h"
 
 namespace caduceus::intake {
 
@@ -35,6 +36,6 @@ struct SentOrders {
 };
 
 // A message without results or documents gives only threads.
-[[nodiscard]] SentOrders orders_in(std::string_view message);
+[[nodiscard]] SentOrders orders_in(std::string_view message, const formats::Decoding& decoding);
 
 }  // namespace caduceus::intake

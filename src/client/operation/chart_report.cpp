@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/base64.h"
+#include "core/clinical/charset.h"
 #include "core/clinical/patient_statements.h"
 #include "core/clinical/plain_names.h"
 #include "core/clinical/scopes.h"
@@ -212,8 +214,11 @@ ShownEntry remarked(const clinical::Formatter& format, const Entry& entry, const
 ViewEntry view_entry(const clinical::Formatter& format, const Entry& entry, const clinical::Source& source, const Remarks& remarks) {
   ViewEntry made{entry_line(format, remarked(format, entry, remarks), source), {}, {}, fact_pairs(entry.elements)};
   for (const Entry& part : entry.parts) made.parts.push_back(view_entry(format, part, source, remarks));
-  for (const clinical::Attachment& file : entry.attachments)
-    made.attachments.push_back({file.title, file.media_type, file.data == nullptr ? "" : file.data->raw()});
+  for (const clinical::Attachment& file : entry.attachments) {
+    const std::string data = file.data == nullptr ? "" : file.data->raw();
+    const Bytes text = clinical::is_text_type(file.media_type) ? from_base64(data).value_or(Bytes()) : Bytes();
+    made.attachments.push_back({file.title, clinical::shown_media_type(file.media_type, as_text(text)), data});
+  }
   return made;
 }
 

@@ -169,7 +169,6 @@
   X(import_archive, "it is an archive, and kept as it is: unpack it and import the folder to get one record per file")         \
   X(import_no_fhir, "nothing in it was recognised as FHIR: it is kept as it is")                                               \
   X(import_has_words, "{0} is FHIR, which has titles, dates and keywords of its own: leave out --title, --date and --keyword") \
-  X(import_encoding, "it is not UTF-8, which FHIR requires, but appears to be {0}; run: iconv -f {1} -t UTF-8 FILE > NEWFILE") \
   X(import_version, "it is FHIR {0}, but only FHIR R4 (4.0.1) is supported: export it as R4")                                  \
   X(import_part_of_page, "it is one page of a search, with {0} of {1} entries: {2}")                                           \
   X(import_page, "it is one page of a search, with {0} entries: {1}")                                                          \

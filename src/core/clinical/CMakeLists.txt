@@ -4,13 +4,13 @@ caduceus_library(clinical
           allergens.h line_groups.h links.h names.h ranges.h rank.h ranking.h replaced_documents.h reports.h scopes.h stops.h summary.h unconfirmed.h
           chart.h dates.h dosage.h entry.h entry_reader.h format.h merging.h missed_entries.h person.h presentation.h record_status.h resources.h terminology.h value.h code_status.h
           proposal.h security_labels.h form_record.h ingredients.h record_facts.h updates.h topics.h versions.h folding.h frozen_folding.h unicode.h
-          ageing.h record_findings.h source_state.h
+          ageing.h charset.h frozen_charset.h record_findings.h source_state.h
   SOURCES base64.cpp mentions.cpp notes_only.cpp original.cpp patient_statements.cpp plain_names.cpp record_heading.cpp search.cpp search_terms.cpp typed_date.cpp
           allergens.cpp elements.cpp line_groups.cpp links.cpp names.cpp ranges.cpp ranking.cpp replaced_documents.cpp reports.cpp scopes.cpp stops.cpp summary.cpp unconfirmed.cpp
           chart.cpp dates.cpp document_entries.cpp dosage.cpp entry.cpp finding_entries.cpp format.cpp medicine_entries.cpp merging.cpp missed_entries.cpp
           person.cpp presentation.cpp record_view.cpp resources.cpp result_entries.cpp terminology.cpp versions.cpp code_status.cpp
           proposal.cpp security_labels.cpp form_record.cpp ingredients.cpp record_facts.cpp updates.cpp topics.cpp value.cpp folding.cpp frozen_folding.cpp unicode.cpp
-          ageing.cpp record_findings.cpp source_state.cpp
+          ageing.cpp charset.cpp frozen_charset.cpp record_findings.cpp source_state.cpp
   USES base
   PRIVATE_USES nlohmann_json::nlohmann_json ${UTF8PROC} ${SODIUM})
 

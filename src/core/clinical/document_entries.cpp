@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "core/clinical/charset.h"
 #include "core/clinical/entry_reader.h"
 #include "core/clinical/links.h"
 #include "core/clinical/original.h"
@@ -93,7 +94,7 @@ std::vector<const Value*> all_sections(const Value& composition) {
 void EntryReader::attach(const Value& attachment) {
   const Value& file = attachment["data"].is_null() ? record_.find(attachment["url"].text(), from_) : attachment;
   entry_.attachments.push_back({first_of({attachment["title"].text(), format_.say("File"_t)}),
-                                first_of({attachment["contentType"].text(), file["contentType"].text()}),
+                                attached_media_type(attachment["contentType"].text(), file["contentType"].text()),
                                 file["data"].is_null() ? nullptr : &file["data"]});
   entry_.has_unread_text = true;
 }

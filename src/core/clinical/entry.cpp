@@ -90,7 +90,10 @@ void find_implants(const Resources& record, std::vector<Entry>& entries) {
 void attach_original(std::vector<Entry>& entries) {
   if (entries.empty() || entries.front().type != "Composition" || entries.back().type != "Binary" || !entries.back().is_derived) return;
   Entry& binary = entries.back();
-  for (Attachment& file : binary.attachments) file.title = "original" + std::string(original_ending(file.media_type));
+  for (Attachment& file : binary.attachments) {
+    file.title = "original" + std::string(original_ending(file.media_type));
+    if (file.media_type.starts_with("text/")) file.media_type = "application/octet-stream";  // The record shows its text already.
+  }
   entries.front().attachments = std::exchange(binary.attachments, {});
   binary.kind = Kind::context;
   binary.has_unread_text = false;

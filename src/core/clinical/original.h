@@ -1,5 +1,5 @@
-// Recognises a record that holds a CDA document or an HL7 v2 message beside the FHIR that was derived from it, and gives
-// that original back (docs/reference/formats.md, "Derived records").
+// Recognises a record that holds a CDA document, an HL7 v2 message or a text beside the FHIR that was derived from it, and
+// gives that original back (docs/reference/formats.md, "Derived records").
 #pragma once
 
 #include <array>
@@ -35,8 +35,9 @@ inline constexpr std::string_view entry_tag = "caduceus:entry";
 // Says whether what they find may be whole entries, and not only details.
 [[nodiscard]] bool is_partly_read(std::string_view record);
 
-inline constexpr std::array<std::string_view, 2> original_endings{".xml", ".hl7"};
+inline constexpr std::array<std::string_view, 3> original_endings{".xml", ".hl7", ".txt"};
 [[nodiscard]] constexpr std::string_view original_ending(std::string_view media_type) {
+  if (media_type.starts_with("text/")) return original_endings[2];
   return original_endings[media_type.ends_with("xml") ? 0 : 1];
 }
 

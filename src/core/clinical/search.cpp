@@ -82,7 +82,7 @@ void RecordSearch::add_entry(const Formatter& format, const Entry& entry) {
   const bool is_translation = entry.is_derived && entry.type == "Composition";
   if (is_translation && !entry.not_understood.empty()) skip();
   for (const Attachment& file : entry.attachments) {
-    if (entry.is_derived && file.title == "original.hl7") continue;
+    if (entry.is_derived && is_among(file.title, {"original.hl7", "original.txt"})) continue;
     const auto bytes = file.data != nullptr && file.media_type.starts_with("text/") ? from_base64(file.data->raw()) : std::nullopt;
     bytes ? add_file(file.media_type, as_text(*bytes)) : skip();
   }

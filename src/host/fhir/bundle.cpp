@@ -10,6 +10,7 @@
 
 #include "core/base/result.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/charset.h"
 #include "core/clinical/entry.h"
 #include "host/fhir/bundle_reader.h"
 #include "host/fhir/json_text.h"
@@ -274,16 +275,9 @@ Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress, 
 
 Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress& progress, const Recognise& recognise) {
   const std::string_view text = as_text(bytes);
-  const Encoding encoding = encoding_of(text);
-  if (encoding == Encoding::windows_1252 || encoding == Encoding::gb18030) {
-    if (text.find("\"resourceType\"") == std::string_view::npos) return std::nullopt;
-    const std::string name(name_of(encoding));
-    return failure("it is not UTF-8, which FHIR requires, but appears to be " + name + "; run: iconv -f " + name +
-                   " -t UTF-8 FILE > NEWFILE");
-  }
-  const bool is_wide = encoding != Encoding::utf8;
-  const std::string converted = is_wide ? utf8_of_utf16(text, encoding) : std::string();
-  auto imported = import_bundle(is_wide ? as_bytes(converted) : bytes, progress, recognise);
+  if (clinical::first_invalid_byte(text) != std::string_view::npos && text.find("\"resourceType\"") == std::string_view::npos)
+    return std::nullopt;
+  auto imported = import_bundle(bytes, progress, recognise);
   if (!imported) {
     const Reject reason = imported.error();
     if (reason == Reject::fhir_resource) return std::nullopt;

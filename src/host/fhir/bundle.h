@@ -80,7 +80,7 @@ using Recognise = std::function<clinical::Match(const clinical::Person&)>;
 // fhir_resources, fhir_records.
 [[nodiscard]] Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress = {}, const Recognise& recognise = {});
 
-// Imports a JSON file as somebody brings it: in whatever encoding, FHIR or not.
+// Imports a JSON file as somebody brings it: FHIR or not. REQUIRES: it is not UTF-16.
 // Nothing when there is no FHIR in it. Failure: there is, and no record comes of it; the message says why and what to
 // do, and follows "cannot import FILE: ".
 [[nodiscard]] Result<std::optional<ImportedBundle>> import_json(ByteView bytes, const Progress& progress = {},

@@ -7,8 +7,8 @@
 
 #include "core/base/shown_text.h"
 #include "host/fhir/bundle.h"
-#include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
+#include "host/fhir/text_conversion.h"
 
 namespace caduceus::fhir {
 namespace {
@@ -211,10 +211,8 @@ std::string media_type_of(ByteView beginning, const std::filesystem::path& path)
     return std::string(known.type == "application/x-ole-storage" && !named.empty() ? named : known.type);
   }
   if (is_bare_dicom(text) || ending == ".dcm") return "application/dicom";
-  const Encoding encoding = encoding_of(text);
-  const bool is_wide = encoding == Encoding::utf16le || encoding == Encoding::utf16be;
-  const std::string decoded = is_wide ? utf8_of_utf16(text, encoding) : std::string();
-  if (is_wide) text = decoded;
+  const std::string narrowed = narrowed_text(text);
+  text = narrowed;
   if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
   return type_of_text(text, ending);
 }

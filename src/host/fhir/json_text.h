@@ -1,11 +1,10 @@
-// Reads JSON as text, without parsing it: how it is encoded, and where its values stand. FHIR's numbers have the
+// Reads JSON as text, without parsing it: where its values stand. FHIR's numbers have the
 // precision that they are written with (1.50 is not 1.5), and what is hashed and signed should be what came: so a
 // record keeps its text, and only what is asked of it is parsed.
 //
 // Brackets and strings are looked at here, down to 64 levels. Whether a value is well formed says its parser.
 #pragma once
 
-#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -15,17 +14,6 @@
 #include "core/base/result.h"
 
 namespace caduceus::fhir {
-
-// How a text is written in bytes. JSON is UTF-8; what a Windows shell or an old program wrote is another.
-enum class Encoding : std::uint8_t { utf8, utf16le, utf16be, windows_1252, gb18030 };
-
-// Told by its first bytes, or by whether its characters are those of UTF-8; a few may be damaged, and one cut off at
-// the end. UTF-8 and UTF-16 are certain; the other two are what such bytes most often are.
-[[nodiscard]] Encoding encoding_of(std::string_view text);
-[[nodiscard]] std::string_view name_of(Encoding encoding);
-
-// UTF-16 as UTF-8, without a byte order mark; half of a surrogate pair becomes U+FFFD.
-[[nodiscard]] std::string utf8_of_utf16(std::string_view text, Encoding encoding);
 
 struct Member {
   std::string_view name;  // as written: without its quotes, escapes as they are

@@ -71,11 +71,6 @@ std::string outcome(const std::string& file) {
 void expect_refused(const std::string& file, std::initializer_list<std::string_view> words) {
   for (const std::string_view word : words) EXPECT_NE(outcome(file).find(word), std::string::npos) << word << ": " << outcome(file);
 }
-std::string utf16(const std::string& ascii, bool is_big) {
-  std::string all = is_big ? "\xfe\xff" : "\xff\xfe";
-  for (const char c : ascii) all += is_big ? std::string{'\0', c} : std::string{c, '\0'};
-  return all;
-}
 
 TEST(json_file, resources_are_found_however_they_are_held) {
   const std::string one = "AllergyIntolerance: Penicillin of Li; ";
@@ -97,20 +92,7 @@ TEST(json_file, other_json_is_no_fhir) {
   EXPECT_EQ(outcome("{\"name\":\"Gr\xfcnwald\"}"), "no FHIR");
 }
 
-TEST(json_file, utf_16_is_read) {
-  EXPECT_EQ(outcome(utf16(bundle_of({patient, her_allergy}), false)), "AllergyIntolerance: Penicillin of Li; ");
-  EXPECT_EQ(outcome(utf16(bundle_of({patient, her_allergy}), true)), "AllergyIntolerance: Penicillin of Li; ");
-  EXPECT_EQ(utf8_of_utf16(std::string_view("\xff\xfe\x0b\x73\x3e\xd8\x7a\xde\x3e\xd8", 10), Encoding::utf16le),
-            "\xe7\x8c\x8b\xf0\x9f\xa9\xba\xef\xbf\xbd");
-}
-
-TEST(json_file, a_legacy_encoding_is_named) {
-  const auto called = [](const std::string& name) {
-    return bundle_of({R"({"resourceType":"Patient","id":"p","name":[{"family":")" + name + "\"}]}"});
-  };
-  expect_refused(called("Gr\xfcnwald\",\"given\":[\"Zo\xeb\"],\"text\":\"x"), {"Windows-1252", "UTF-8", "iconv"});
-  expect_refused(called("\xcd\xf5\xd0\xa1\xc3\xf7"), {"GB18030", "iconv"});
-  // One damaged character in a text that is UTF-8 is its resource's fault alone.
+TEST(json_file, a_damaged_character_is_its_resources_fault_alone) {
   EXPECT_EQ(outcome(bundle_of({patient, her_allergy, condition("c", "\"onsetString\":\"\xff\",\"note\":[{\"text\":\"äöü\"}]")})),
             "AllergyIntolerance: Penicillin of Li; ");
 }

@@ -4,6 +4,8 @@
 #include <fstream>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/base64.h"
+#include "core/clinical/charset.h"
 #include "core/clinical/terminology.h"
 #include "host/fhir/file.h"
 #include "host/fhir/resource.h"
@@ -45,7 +47,9 @@ Format sniffed_format(std::string_view beginning, const std::string& media_type,
 }
 
 // Nothing: there is no FHIR in it.
-Result<std::optional<Reading>> fhir_reading(std::string_view bytes, const ReadOptions& options) {
+Result<std::optional<Reading>> fhir_reading(std::string_view input, const ReadOptions& options, const Decoding& decoding) {
+  TRY(const std::string text, without_utf16(input, decoding));
+  const std::string_view bytes = text;
   auto imported = fhir::import_json(as_bytes(bytes), options.progress, options.recognise);
   const auto is_unparsed = [](const fhir::RefusedResource& one) {
     return one.outcome.issues.front().diagnostics.find("parse error") != std::string::npos;
@@ -68,15 +72,15 @@ Result<Reading> translated_reading(const Derived& derived, ByteView original, st
   return reading;
 }
 
-Result<std::optional<Reading>> text_reading(Format format, std::string_view bytes, const ReadOptions& options) {
-  if (format == Format::fhir) return fhir_reading(bytes, options);
-  if (format == Format::hl7v2) return read_hl7v2_file(as_bytes(bytes));
-  TRY(const Derived derived, read_cda(bytes));
+Result<std::optional<Reading>> text_reading(Format format, std::string_view bytes, const ReadOptions& options, const Decoding& decoding) {
+  if (format == Format::fhir) return fhir_reading(bytes, options, decoding);
+  if (format == Format::hl7v2) return read_hl7v2_file(as_bytes(bytes), decoding);
+  TRY(const Derived derived, read_cda(bytes, decoding));
   return translated_reading(derived, as_bytes(bytes), cda_media_type);
 }
 
 // Takes a record whose content is the input itself. Only DICOM has a heading then.
-Reading kept_reading(fhir::Emr kept, Format format, std::string_view beginning, const std::optional<Heading>& heading) {
+Result<Reading> kept_reading(fhir::Emr kept, Format format, std::string_view beginning, const std::optional<Heading>& heading) {
   if (!heading) {
     if (format != Format::fhir && (format != Format::other || has_ascii_word(beginning, "<ClinicalDocument")))
       kept.advice =
@@ -85,6 +89,7 @@ Reading kept_reading(fhir::Emr kept, Format format, std::string_view beginning, 
               .message;
     return single_record(Format::other, std::move(kept));
   }
+  if (heading->undecoded) return tl::unexpected(*heading->undecoded);
   fhir::Emr record = headed_record(*heading);
   record.media_type = std::move(kept.media_type);
   record.content = std::move(kept.content);
@@ -104,7 +109,7 @@ Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& option
   kept.media_type = fhir::media_type_of(as_bytes(bytes.substr(0, typed_size)), input.name);
   const Format format = sniffed_format(beginning, kept.media_type, input.name);
   if (is_read_whole(format, bytes.size())) {
-    TRY(auto reading, text_reading(format, bytes, options));
+    TRY(auto reading, text_reading(format, bytes, options, expansion.decoding));
     if (reading) return *std::move(reading);
   }
   if (kept.media_type == "application/fhir+xml")
@@ -112,7 +117,7 @@ Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& option
   kept.title = shown_text(input.name, fhir::most_title);
   kept.content = Bytes(input.bytes.begin(), input.bytes.end());
   if (format == Format::zip) return read_archive(std::move(kept), options, expansion);
-  return kept_reading(std::move(kept), format, beginning, format == Format::dicom ? read_dicom(bytes) : std::nullopt);
+  return kept_reading(std::move(kept), format, beginning, format == Format::dicom ? read_dicom(bytes, expansion.decoding) : std::nullopt);
 }
 
 Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options, Expansion& expansion) {
@@ -127,15 +132,49 @@ Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options
   const Format format = files.size() > 1 ? Format::dicom : sniffed_format(beginning, kept->media_type, file);
   if (std::error_code error; is_read_whole(format, std::filesystem::file_size(file, error))) {
     TRY(const std::string bytes, file_part(file, 0, fhir::most_bundle_size));
-    TRY(auto reading, text_reading(format, bytes, options));
+    TRY(auto reading, text_reading(format, bytes, options, expansion.decoding));
     if (reading) return *std::move(reading);
   }
   if (format == Format::zip) return read_archive(*std::move(kept), options, expansion);
-  if (files.size() > 1) {
+  const auto heading = format == Format::dicom ? dicom_heading(file, expansion.decoding) : std::nullopt;
+  if (files.size() > 1 && !(heading && heading->undecoded)) {
     kept->media_type = study_media_type;
     TRY(kept->content, options.scratch.empty() ? std::filesystem::path() : pack_study(files, options.scratch));
   }
-  return kept_reading(*std::move(kept), format, beginning, format == Format::dicom ? dicom_heading(file) : std::nullopt);
+  return kept_reading(*std::move(kept), format, beginning, heading);
+}
+
+constexpr std::size_t longest_text = std::size_t{16} << 20U;
+
+// Returns one byte more than longest_text of a longer record.
+Result<std::string> text_beginning(const fhir::Emr& record) {
+  if (const auto* const bytes = std::get_if<Bytes>(&record.content)) return std::string(as_text(*bytes).substr(0, longest_text + 1));
+  return file_part(std::get<std::filesystem::path>(record.content), 0, longest_text + 1);
+}
+
+// Readers get only a record's bytes, so a text file that needs the stated character set becomes a derived record, with the
+// text in UTF-8 beside the original. Any other record stays as it is.
+Result<void> keep_charset(fhir::Emr& record, const std::string& stated) {
+  if (!record.media_type.starts_with("text/")) return {};
+  TRY(std::string bytes, text_beginning(record));
+  // Of a long text, the first lines stand for all.
+  const bool is_long = bytes.size() > longest_text;
+  if (is_long && clinical::is_utf16(bytes)) return {};
+  if (is_long) bytes.erase(bytes.find_last_of("\r\n ") + 1);
+  const std::string declared = clinical::markup_charset(bytes), charset = clinical::charset_of(bytes, declared, stated);
+  TRY(const std::string text, decoded_text(bytes, declared, {stated}));
+  if (charset == clinical::charset_of(bytes, declared)) return {};
+  if (is_long) return failure("a text above 16 MiB has to be UTF-8: convert it, or split it");
+  Derived derived{{record.title}};
+  Json letter{{"resourceType", "DocumentReference"}, {"status", "current"}, {"description", record.title}};
+  letter["content"][0]["attachment"] = {{"contentType", clinical::with_charset(record.media_type, clinical::utf8_charset)},
+                                        {"title", record.title},
+                                        {"data", to_base64(as_bytes(text))}};
+  derived.add(std::move(letter), 0);
+  TRY(fhir::Emr made, derived_record(derived, as_bytes(bytes), clinical::with_charset(record.media_type, charset)));
+  record.media_type = std::move(made.media_type);
+  record.content = std::move(made.content);
+  return {};
 }
 
 Result<Reading> unwrapped_within(Reading reading, Expansion& expansion) {
@@ -161,13 +200,14 @@ Result<Reading> read_payload(const NamedBytes& input, const ReadOptions& options
   return input_reading(input, options, expansion);
 }
 
-Result<Reading> unwrapped(Reading reading) {
-  Expansion expansion;
+Result<Reading> unwrapped(Reading reading, const std::string& charset) {
+  Expansion expansion({charset});
   return unwrapped_within(std::move(reading), expansion);
 }
 
 Result<Reading> derived_reading(const Derived& derived, ByteView original, std::string_view media_type) {
-  return translated_reading(derived, original, media_type).and_then(unwrapped);
+  TRY(Reading reading, translated_reading(derived, original, media_type));
+  return unwrapped(std::move(reading), derived.charset);
 }
 
 Result<std::string> file_part(const std::filesystem::path& file, std::size_t offset, std::size_t most) {
@@ -182,18 +222,23 @@ Result<std::string> file_part(const std::filesystem::path& file, std::size_t off
 }
 
 Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const ReadOptions& options) {
-  Expansion expansion;
+  Expansion expansion({options.charset});
   const auto read = [&](const auto& one) { return input_reading(one, options, expansion); };
   TRY(Reading reading, std::visit(read, input));
+  for (fhir::Emr& record : reading.imported.records) {
+    const auto kept = keep_charset(record, options.charset);
+    if (!kept) return reading.format == Format::zip ? failure("in {0}: {1}", {record.title, kept.error()}) : tl::unexpected(kept.error());
+  }
   return unwrapped_within(std::move(reading), expansion);
 }
 
-std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type) {
-  if (media_type == dicom_media_type) return dicom_heading(file);
-  if (media_type == study_media_type) return dicom_heading(file, tar_block);
-  if (media_type == "application/zip") return archived_study(file);
+std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type, const Decoding& decoding) {
+  if (media_type == dicom_media_type) return dicom_heading(file, decoding);
+  if (media_type == study_media_type) return dicom_heading(file, decoding, tar_block);
+  if (media_type == "application/zip") return archived_study(file, decoding);
   if (media_type != cda_media_type) return std::nullopt;
-  const auto derived = file_part(file, 0, fhir::most_bundle_size).and_then(read_cda);
+  const auto derived =
+      file_part(file, 0, fhir::most_bundle_size).and_then([&](const std::string& bytes) { return read_cda(bytes, decoding); });
   return derived ? std::optional(derived->heading) : std::nullopt;
 }
 

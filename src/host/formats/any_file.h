@@ -29,6 +29,7 @@ struct ReadOptions {
   std::filesystem::path scratch{};
   fhir::Progress progress{};
   fhir::Recognise recognise{};
+  std::string charset{};  // of text that is not UTF-8 and declares none
 };
 
 enum class Format : std::uint8_t { other, fhir, cda, hl7v2, dicom, zip };
@@ -44,18 +45,19 @@ struct Reading {
   std::size_t links = 0;  // counts attachments of which only an address came
 };
 
-// Failure: the input is empty, unreadable, or a broken file of a format that is read. The message gives the cause, with
-// the line where there is one, and follows "cannot import FILE: ".
+// Failure: the input is empty, unreadable, text that does not decode, or a broken file of a format that is read. The message
+// gives the cause, with the line where there is one, and follows "cannot import FILE: ".
 [[nodiscard]] Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const ReadOptions& options = {});
 
 // Returns what read_any() gives for a message that the caller has translated already.
 [[nodiscard]] Result<Reading> derived_reading(const Derived& derived, ByteView original, std::string_view media_type);
 
 // Applies unwrap() of unwrapping.h to each record.
-[[nodiscard]] Result<Reading> unwrapped(Reading reading);
+[[nodiscard]] Result<Reading> unwrapped(Reading reading, const std::string& charset);
 
 // Reads the header of a record that is not FHIR: a DICOM file or study, or a CDA document that was imported as it was.
-[[nodiscard]] std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type);
+[[nodiscard]] std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type,
+                                                       const Decoding& decoding);
 
 // Returns at most so many bytes of a regular file.
 [[nodiscard]] Result<std::string> file_part(const std::filesystem::path& file, std::size_t offset, std::size_t most);

@@ -39,7 +39,8 @@ TEST(dicom, decodes_character_sets) {
   EXPECT_THAT(names("M\xfcller^Jos\xe9", "ISO_IR 100"), ElementsAre("José Müller"));
   EXPECT_THAT(names("Müller^José", "ISO_IR 192"), ElementsAre("José Müller"));
   EXPECT_THAT(names("Wang^Lihua=\xcd\xf5^\xc0\xf6\xbb\xaa=", "GB18030"), ElementsAre("王丽华", "Lihua Wang"));
-  EXPECT_THAT(names("\xcd\xf5\xc0\xf6\xbb\xaa", ""), ElementsAre("王丽华"));
+  for (const Decoding& decoding : {Decoding{"GB18030"}, Decoding{.is_stored = true}})
+    EXPECT_THAT(read_dicom(DicomSample{"\xcd\xf5\xc0\xf6\xbb\xaa", ""}.file(), decoding)->patient.names, ElementsAre("王丽华"));
   EXPECT_THAT(names("=\x1b$B;3ED\x1b(B^\x1b$BB@O:\x1b(B", "\\ISO 2022 IR 87"), ElementsAre("山田太郎"));
 }
 
@@ -59,7 +60,7 @@ TEST(dicom, a_study_of_one_patient_is_one_record) {
   EXPECT_THAT(group_studies(files), ElementsAre(study, FileGroup{files[1]}, FileGroup{files[3]}, FileGroup{files[4]}));
   EXPECT_THAT(group_studies(FileGroup{files[4], files[0]}), ElementsAre(FileGroup{files[0], files[4]}));
   const fhir::Emr record = read_any(study, {folder.path()}).value().imported.records.at(0);
-  EXPECT_EQ(heading_of_record(std::get<std::filesystem::path>(record.content), record.media_type).value().patient.name(), "Nora Vik");
+  EXPECT_EQ(heading_of_record(std::get<std::filesystem::path>(record.content), record.media_type, {}).value().patient.name(), "Nora Vik");
 }
 
 TEST(any_file, refuses_broken_fhir_with_its_line) {

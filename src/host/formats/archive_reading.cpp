@@ -93,7 +93,8 @@ class ArchiveReader {
       format = format_of(beginning, member.name);
     }
     files_.push_back({member, format});
-    const std::optional<Heading> image = format == Format::dicom ? read_dicom(beginning) : std::nullopt;
+    const std::optional<Heading> image = format == Format::dicom ? read_dicom(beginning, expansion_.decoding) : std::nullopt;
+    if (image && image->undecoded) return tl::unexpected(*image->undecoded);
     if (image && image->patient != clinical::Person()) {
       if (!study_) study_ = image;
       if (are_different_people(study_->patient, image->patient)) return tl::unexpected(several_patients());
@@ -183,13 +184,13 @@ Result<Reading> read_archive(fhir::Emr whole, const ReadOptions& options, Expans
   return std::move(reader).finish();
 }
 
-std::optional<Heading> archived_study(const std::filesystem::path& file) {
+std::optional<Heading> archived_study(const std::filesystem::path& file, const Decoding& decoding) {
   const std::variant<Bytes, std::filesystem::path> content = file;
   ZipArchive archive(content);
   Expansion expansion;
   for (const ZipArchive::Member& one : archive.members()) {
     const std::string beginning = archive.read(one, long_beginning).value_or("");
-    auto heading = format_of(beginning, one.name) == Format::dicom ? read_dicom(beginning) : std::nullopt;
+    auto heading = format_of(beginning, one.name) == Format::dicom ? read_dicom(beginning, decoding) : std::nullopt;
     if (heading && heading->patient != clinical::Person()) return heading;
     if (!expansion.count(beginning.size(), 1)) break;
   }

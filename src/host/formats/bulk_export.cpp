@@ -26,7 +26,7 @@ void for_each_export_line(std::string_view text, const std::function<void(std::s
 std::string only_type_in(const std::filesystem::path& file) {
   const std::string bytes = file_part(file, 0, fhir::most_bundle_size).value_or("");
   std::set<std::string> types;
-  for_each_export_line(decoded_text(bytes).value_or(bytes),
+  for_each_export_line(decoded_json(bytes).value_or(bytes),
                        [&](std::string_view line, std::size_t /*number*/) { types.insert(fhir::type_of(line)); });
   types.erase("");
   return types.size() == 1 ? *types.begin() : std::string();
@@ -39,7 +39,7 @@ class ExportReader {
     size_ += bytes.size();
     if (size_ > fhir::most_records_size) return failure("the export is larger than 256 MiB: use caduceus hospital import");
     TRY_VOID(check_fhir_syntax(bytes));
-    TRY(const std::string text, decoded_text(bytes));
+    TRY(const std::string text, decoded_json(bytes));
     bool has_twins = false;
     for_each_export_line(text, [&](std::string_view line, std::size_t number) {
       const auto parsed = parse_json(line);
@@ -52,7 +52,7 @@ class ExportReader {
     return {};
   }
 
-  Result<Reading> finish() {
+  Result<Reading> finish(const std::string& charset) {
     std::map<std::size_t, std::vector<std::size_t>> by_patient;
     for (std::size_t i = 0; i < all_.size(); ++i) {
       if (const auto patient = patient_of(i)) by_patient[*patient].push_back(i);
@@ -66,7 +66,7 @@ class ExportReader {
     }
     imported_.resources = std::max(all_.size(), imported_.refused.size());
     if (imported_.records.empty()) return failure("there is no resource in it");
-    return unwrapped({Format::fhir, std::move(imported_)});
+    return unwrapped({Format::fhir, std::move(imported_)}, charset);
   }
 
  private:
@@ -136,12 +136,12 @@ std::vector<FileGroup> take_exports(std::vector<std::filesystem::path>& files) {
   return exports;
 }
 
-Result<Reading> read_export(const FileGroup& files) {
+Result<Reading> read_export(const FileGroup& files, const std::string& charset) {
   ExportReader reader;
   for (const auto& file : files) {
     if (const auto added = reader.add(file); !added) return failure("in {0}: {1}", {file.filename().string(), added.error()});
   }
-  return reader.finish();
+  return reader.finish(charset);
 }
 
 }  // namespace caduceus::formats

@@ -11,6 +11,6 @@ namespace caduceus::formats {
 
 // A resource that no patient's records hold is refused, with its line, from 0, as its entry.
 // Failure: a file is broken, two patients have one id, or the export is larger than fhir::most_records_size.
-[[nodiscard]] Result<Reading> read_export(const FileGroup& files);
+[[nodiscard]] Result<Reading> read_export(const FileGroup& files, const std::string& charset = {});
 
 }  // namespace caduceus::formats

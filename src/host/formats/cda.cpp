@@ -246,10 +246,10 @@ bool is_cda(std::string_view beginning) {
   return name == "<ClinicalDocument" || name.ends_with(":ClinicalDocument");
 }
 
-Result<Derived> read_cda(std::string_view bytes) {
+Result<Derived> read_cda(std::string_view bytes, const Decoding& decoding) {
   cda::Document document;
-  TRY_VOID(document.parse(bytes));
-  Derived derived;
+  TRY_VOID(document.parse(bytes, decoding));
+  Derived derived{.charset = decoding.charset};
   TRY(derived.heading, cda::header_of(document));
   derived.is_restricted = !document.root().find_node(cda::is_restricting_label).empty();
   derived.awaits_release = !document.root().find_node(cda::is_hold_label).empty();

@@ -12,8 +12,8 @@ inline constexpr std::string_view cda_media_type = "application/hl7-v3+xml";
 // Says whether the root element is ClinicalDocument, in any encoding.
 [[nodiscard]] bool is_cda(std::string_view beginning);
 
-// Never expands an entity or opens another file. Failure: the XML is broken, declares entities or exceeds a limit, or
-// the document is about several patients.
-[[nodiscard]] Result<Derived> read_cda(std::string_view bytes);
+// Never expands an entity or opens another file. Failure: the XML does not decode, is broken, declares entities or
+// exceeds a limit, or the document is about several patients.
+[[nodiscard]] Result<Derived> read_cda(std::string_view bytes, const Decoding& decoding = {});
 
 }  // namespace caduceus::formats

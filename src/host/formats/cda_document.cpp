@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/shown_text.h"
+#include "core/clinical/charset.h"
 #include "core/clinical/terminology.h"
 #include "host/formats/cda_narrative.h"
 #include "host/formats/text_decoding.h"
@@ -12,13 +13,6 @@ namespace {
 
 constexpr std::size_t deepest_element = 100;
 constexpr std::ptrdiff_t most_markup = 2'000'000;
-
-std::string_view declared_encoding(std::string_view text) {
-  text = text.substr(0, std::min<std::size_t>(text.find('>'), 200));
-  const std::size_t quote = text.find_first_of("\"'", text.find("encoding", text.find("<?xml")));
-  if (quote == std::string_view::npos) return {};
-  return text.substr(quote + 1, text.find(text[quote], quote + 1) - quote - 1);
-}
 
 std::string system_of(const std::string& root) {
   constexpr std::size_t uuid_size = 36;
@@ -93,8 +87,8 @@ Json Concept::json() const {
   return made;
 }
 
-Result<void> Document::parse(std::string_view bytes) {
-  TRY(text_, decoded_text(bytes, declared_encoding(bytes)));
+Result<void> Document::parse(std::string_view bytes, const Decoding& decoding) {
+  TRY(text_, decoded_text(bytes, clinical::markup_charset(bytes), decoding));
   if (std::ranges::count(text_, '<') + std::ranges::count(text_, '=') > most_markup)
     return failure("it has more entries or text than one record can hold: export it in several parts");
   most_quoted_ = 2 * text_.size() + (std::size_t{1} << 20U);
@@ -102,7 +96,7 @@ Result<void> Document::parse(std::string_view bytes) {
                                                pugi::parse_default | pugi::parse_ws_pcdata | pugi::parse_doctype, pugi::encoding_utf8);
   if (!parsed) {
     // The parser has changed its buffer.
-    TRY(const std::string text, decoded_text(bytes, declared_encoding(bytes)));
+    TRY(const std::string text, decoded_text(bytes, clinical::markup_charset(bytes), decoding));
     return failure("its XML is broken at line {0} ({1}): export or copy it again",
                    {line_at(text, static_cast<std::size_t>(parsed.offset)), parsed.description()});
   }

@@ -45,7 +45,7 @@ struct Concept {
 class Document {
  public:
   // Removes namespace prefixes from the names of elements. Failure: as read_cda().
-  [[nodiscard]] Result<void> parse(std::string_view bytes);
+  [[nodiscard]] Result<void> parse(std::string_view bytes, const Decoding& decoding);
 
   [[nodiscard]] Node root() const { return xml_.document_element(); }
   [[nodiscard]] const std::string& date() const { return date_; }

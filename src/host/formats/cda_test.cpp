@@ -263,15 +263,15 @@ TEST(wst500, two_visits_are_one_patient) {
 TEST(cda, reads_the_same_however_it_was_saved) {
   const std::string plain = cda_document(penicillin()), chinese = replaced(replaced(plain, "José", "丽华"), "Müller", "王");
   const std::string prefixed = replaced(replaced(replaced(plain, "<", "<v3:"), "<v3:/", "</v3:"), "<v3:?", "<?");
-  for (const std::string& saved :
-       {"\xef\xbb\xbf" + plain, replaced(plain, "\n", "\r\n"), replaced(plain, "\n", "\r"), "\n\n" + plain, prefixed,
-        encoded(plain, "UTF-16"), encoded(plain, "UTF-16BE"), encoded(plain, "UTF-32"), encoded(plain, "LATIN1"),
-        encoded(replaced(plain, "UTF-8", "ISO-8859-1"), "LATIN1"), replaced(plain, "UTF-8", "UTF-16"),
-        replaced(plain, "?>", "?><!-- <html>" + std::string(9000, ' ') + "-->")}) {
+  for (const std::string& saved : {"\xef\xbb\xbf" + plain, replaced(plain, "\n", "\r\n"), replaced(plain, "\n", "\r"), "\n\n" + plain,
+                                   prefixed, encoded(plain, "UTF-16"), encoded(plain, "UTF-16BE"), encoded(plain, "UTF-32"),
+                                   encoded(replaced(plain, "UTF-8", "ISO-8859-1"), "LATIN1"), replaced(plain, "UTF-8", "UTF-16"),
+                                   replaced(plain, "?>", "?><!-- <html>" + std::string(9000, ' ') + "-->")}) {
     EXPECT_EQ(imported(saved).patient, "José Müller");
     EXPECT_THAT(lines_of({saved}), only("allergies: Penicillin"));
   }
-  for (const char* const declared : {"UTF-8", "GB2312", "gbk"})
+  EXPECT_THAT(refusal(encoded(plain, "LATIN1")), HasSubstr("cannot be read as utf-8"));
+  for (const char* const declared : {"GB2312", "gbk"})
     EXPECT_EQ(imported(encoded(replaced(chinese, "UTF-8", declared), "GB18030")).patient, "王丽华");
 }
 

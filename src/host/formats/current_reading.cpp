@@ -60,8 +60,9 @@ std::optional<RecordBundle> derived_again(std::string_view record, const RecordB
   const auto original = clinical::original_in(record);
   if (!original) return std::nullopt;
   const bool is_message = original->media_type == hl7v2_media_type;
-  Expansion expansion;
-  const auto reading = is_message ? read_hl7v2_file(original->bytes, stored_zones(stored)) : read_payload({original->bytes}, {}, expansion);
+  Expansion expansion(stored_decoding(record));
+  const auto reading = is_message ? read_hl7v2_file(original->bytes, expansion.decoding, stored_zones(stored))
+                                  : read_payload({original->bytes}, {}, expansion);
   if (!reading || reading->imported.records.size() != 1) return std::nullopt;
   const std::string text = fhir::with_labels_of(record, as_text(std::get<Bytes>(reading->imported.records.front().content)));
   RecordBundle fresh = RecordBundle::of(text);
@@ -129,7 +130,7 @@ std::string current_reading(std::string record) {
   const bool is_derived = record.starts_with(clinical::derived_beginning);
   const RecordBundle stored = RecordBundle::of(record);
   std::optional<RecordBundle> fresh = is_derived ? derived_again(record, stored) : stored;
-  Expansion expansion;
+  Expansion expansion(stored_decoding(record));
   if (stored.entries.empty() || !fresh || !unwrap(*fresh, expansion, Arrival::earlier)) return record;
   fresh->entries = in_stored_order(stored, *fresh);
   if (fresh->entries.size() >= fhir::most_entries) return record;

@@ -6,16 +6,18 @@
 #include "core/base/json_limits.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/base64.h"
+#include "core/clinical/charset.h"
 #include "core/clinical/entry.h"
 #include "core/clinical/original.h"
 #include "core/crypto/hash.h"
+#include "host/fhir/json_edit.h"
 #include "host/fhir/resource.h"
 #include "host/formats/record_bundle.h"
 
 namespace caduceus::formats {
 namespace {
 
-constexpr std::string_view placeholder_scheme = "derived:", decimal_digits = "0123456789";
+constexpr std::string_view placeholder_scheme = "derived:", decimal_digits = "0123456789", charset_tag = "caduceus:charset";
 
 Json placeholder_reference(const std::string& name) { return {{"reference", std::string(placeholder_scheme) + name}}; }
 
@@ -244,12 +246,24 @@ Result<fhir::Emr> derived_record(const Derived& derived, ByteView original, std:
   // Keywords stay for good, so they are those of the document's own day.
   emr.keywords = clinical::keywords_of(entries_of(clinical::Resources(bundle.text()), clinical::Formatter(Language::english),
                                                   clinical::seconds_of(derived.heading.date).value_or(0)));
-  bundle.add("original", {{"resourceType", "Binary"}, {"contentType", media_type}, {"data", to_base64(original)}});
+  Json binary{{"resourceType", "Binary"}, {"contentType", media_type}, {"data", to_base64(original)}};
+  if (const std::string stated = clinical::standard_charset(derived.charset); !clinical::is_among(stated, {"", clinical::utf8_charset}))
+    binary["meta"]["tag"].push_back({{"system", charset_tag}, {"code", stated}});
+  bundle.add("original", std::move(binary));
   const std::string text = bundle.text();
   if (text.size() > fhir::most_records_size || !check_json_limits(text, most_record_values)) return too_large();
   emr.media_type = "application/fhir+json";
   emr.content = Bytes(text.begin(), text.end());
   return emr;
+}
+
+Decoding stored_decoding(std::string_view record) {
+  const RecordEntry original{RecordBundle::of(record).original};
+  const auto meta = clinical::Value::parse(fhir::member_json(original.resource(), "meta"));
+  for (const clinical::Value& tag : meta["tag"].list()) {
+    if (tag["system"].raw() == charset_tag) return {tag["code"].raw(), true};
+  }
+  return {{}, true};
 }
 
 }  // namespace caduceus::formats

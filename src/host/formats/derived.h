@@ -10,6 +10,7 @@
 
 #include "core/clinical/person.h"
 #include "host/fhir/bundle.h"
+#include "host/formats/text_decoding.h"
 
 namespace caduceus::formats {
 
@@ -29,6 +30,7 @@ struct Heading {
   std::vector<clinical::Person> enclosed{};  // whom the documents inside it are about
   bool is_alive = false;  // as stated; it takes back a death that was reported by mistake
   clinical::Texts threads{};  // "document system|value" for a CDA document, its set, and each that it relates to
+  std::optional<Failure> undecoded{};  // why a DICOM header, which still groups files, cannot head a record
 };
 
 // A part of the original as plain text for people, with line breaks.
@@ -54,6 +56,7 @@ struct Derived {
   bool awaits_release = false;  // that label is NOPAT
   clinical::Texts names{};  // of the resources; their addresses are made of these
   std::map<std::string, std::size_t> name_uses{};
+  std::string charset{};  // what the sender stated; the record keeps it for later readers
 
   // Appends a FHIR R4 resource, and returns a Reference to it for other resources. The resource needs no `id`, and no
   // `subject` or `patient`. Members that are null, "", [] or {} are left out of the record, at any depth.
@@ -87,5 +90,8 @@ struct Derived {
 // narrative, the Patient, the resources, each tagged as derived, and the original. The same input gives the same bytes.
 // clinical::original_in() gives the original back. Failure: the record would be too large to read.
 [[nodiscard]] Result<fhir::Emr> derived_record(const Derived& derived, ByteView original, std::string_view media_type);
+
+// Returns how the original of a derived record is decoded again.
+[[nodiscard]] Decoding stored_decoding(std::string_view record);
 
 }  // namespace caduceus::formats

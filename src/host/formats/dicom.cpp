@@ -7,6 +7,7 @@
 #include <map>
 
 #include "core/base/shown_text.h"
+#include "host/fhir/text_conversion.h"
 #include "host/formats/text_decoding.h"
 
 namespace caduceus::formats {
@@ -124,10 +125,11 @@ constexpr auto character_sets = std::to_array<CharacterSet>({
     {"IR 58", "$)A", "GB18030"},
     {"GB18030", "$)A", "GB18030"},
     {"GBK", "$)A", "GB18030"},
+    {"IR 192", "%G", "UTF-8"},
 });
 
 // Decodes a value, whose escape sequences switch between character sets.
-std::string decoded_value(std::string_view bytes, std::string_view terms) {
+Result<std::string> decoded_value(std::string_view bytes, std::string_view terms, const Decoding& decoding) {
   const auto declared = std::ranges::min_element(character_sets, {}, [&](const CharacterSet& one) {
     const std::size_t at = terms.find(one.term);
     return std::pair(at, -static_cast<int>(one.term.size()));
@@ -144,8 +146,12 @@ std::string decoded_value(std::string_view bytes, std::string_view terms) {
         encoding = named->encoding;
       run.remove_prefix(1 + escape.size());
     }
-    const auto converted = converted_text(run, is_kanji ? "ISO-2022-JP-2" : encoding);
-    text += converted ? *converted : decoded_text(run).value_or(std::string(run));
+    // A declaration comes first here, since a value is short enough to be valid UTF-8 by chance.
+    const std::string charset = is_kanji ? "ISO-2022-JP-2" : encoding;
+    const auto converted = fhir::converted_text(run, charset);
+    const auto part = converted ? *converted : decoded_text(run, decoding.is_stored ? "" : charset, decoding);
+    if (!part && !decoding.is_stored) return part;
+    text += part ? *part : run;
   }
   return one_line(text);
 }
@@ -172,14 +178,18 @@ clinical::Texts names_in(std::string value) {
   return all;
 }
 
-Heading heading_in(Values& values) {
-  const auto text = [&](std::uint32_t tag) { return decoded_value(values[tag], values[character_set]); };
+Heading heading_in(Values& values, const Decoding& decoding) {
+  Heading heading;
+  const auto text = [&](std::uint32_t tag) {
+    const auto value = decoded_value(values[tag], values[character_set], decoding);
+    if (!value) heading.undecoded = value.error();
+    return value.value_or(to_hex(as_bytes(values[tag])));
+  };
   const auto day = [&](std::uint32_t tag) {
     std::string digits = text(tag);
     std::erase_if(digits, [](char c) { return c == '.' || c == '-'; });
     return fhir_time(digits).substr(0, 10);
   };
-  Heading heading;
   const std::string kind = text(modality), description = first_of({text(study_description), text(body_part), text(series_description)});
   heading.title = description.starts_with(kind) ? description : clinical::joined({kind, description}, " ");
   heading.date = first_of({day(study_date), day(series_date), day(acquisition_date), day(content_date), day(creation_date)});
@@ -195,7 +205,7 @@ Heading heading_in(Values& values) {
 }  // namespace
 }  // namespace dicom
 
-std::optional<Heading> read_dicom(std::string_view bytes) {
+std::optional<Heading> read_dicom(std::string_view bytes, const Decoding& decoding) {
   constexpr std::size_t preamble = 128;
   bytes = bytes.substr(0, longest_dicom_header);
   if (bytes.size() > preamble && bytes.substr(preamble).starts_with("DICM")) bytes.remove_prefix(preamble + 4);
@@ -204,7 +214,7 @@ std::optional<Heading> read_dicom(std::string_view bytes) {
   const bool is_deflated = values[dicom::transfer_syntax].starts_with("1.2.840.10008.1.2.1.99");
   const std::string plain = is_deflated ? dicom::inflated(bytes) : std::string();
   dicom::DataSet(is_deflated ? plain : bytes).read(0, dicom::study_uid, values);
-  Heading heading = dicom::heading_in(values);
+  Heading heading = dicom::heading_in(values, decoding);
   if (heading.title.empty() && heading.date.empty() && heading.patient == clinical::Person() && heading.identity.value.empty())
     return std::nullopt;
   if (heading.title.empty()) heading.title = "DICOM";

@@ -69,7 +69,7 @@ Result<void> write_archive(const FileGroup& files, const std::string& path) {
 // Devices have reused a study's UID, so all that is said of the patient counts, too. Empty: the file is of no study.
 clinical::Texts study_key(const std::filesystem::path& file) {
   const auto typed = fhir::import_file(file);
-  const auto heading = typed && typed->media_type == dicom_media_type ? dicom_heading(file) : std::nullopt;
+  const auto heading = typed && typed->media_type == dicom_media_type ? dicom_heading(file, {}) : std::nullopt;
   if (!heading || heading->identity.value.empty()) return {};
   const clinical::Person& patient = heading->patient;
   return {heading->identity.value, patient.name(), patient.birth_date,
@@ -78,11 +78,11 @@ clinical::Texts study_key(const std::filesystem::path& file) {
 
 }  // namespace
 
-std::optional<Heading> dicom_heading(const std::filesystem::path& file, std::size_t offset) {
+std::optional<Heading> dicom_heading(const std::filesystem::path& file, const Decoding& decoding, std::size_t offset) {
   constexpr std::size_t usual_header = std::size_t{16} << 10U;
-  auto heading = read_dicom(file_part(file, offset, usual_header).value_or(""));
+  auto heading = read_dicom(file_part(file, offset, usual_header).value_or(""), decoding);
   if (heading && !heading->identity.value.empty()) return heading;
-  return read_dicom(file_part(file, offset, longest_dicom_header).value_or(""));
+  return read_dicom(file_part(file, offset, longest_dicom_header).value_or(""), decoding);
 }
 
 Result<std::filesystem::path> pack_study(const FileGroup& files, const std::filesystem::path& directory) {

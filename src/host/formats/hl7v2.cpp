@@ -1,21 +1,15 @@
 #include "host/formats/hl7v2.h"
 
-#include "host/fhir/json_text.h"
+#include "host/fhir/text_conversion.h"
 #include "host/formats/hl7v2_patients.h"
 
 namespace caduceus::formats {
 namespace {
 
-// Converts UTF-16, in which messages cannot be split by bytes. Nothing for other encodings.
-std::optional<std::string> narrowed(std::string_view bytes) {
-  const fhir::Encoding encoding = fhir::encoding_of(bytes.substr(0, 8));
-  if (encoding != fhir::Encoding::utf16le && encoding != fhir::Encoding::utf16be) return std::nullopt;
-  return fhir::utf8_of_utf16(bytes, encoding);
-}
-
 // `whole_file` is empty unless the file has only this message.
-Result<void> add_message(Reading& reading, std::string_view bytes, ByteView whole_file, const v2::KnownZones& zones) {
-  TRY(v2::Message message, v2::parse_message(bytes));
+Result<void> add_message(Reading& reading, std::string_view bytes, ByteView whole_file, const Decoding& decoding,
+                         const v2::KnownZones& zones) {
+  TRY(v2::Message message, v2::parse_message(bytes, decoding));
   message.zones = zones;
   TRY(const std::vector<v2::PatientPart> parts, v2::read_patients(message));
   for (const v2::PatientPart& part : parts) {
@@ -32,18 +26,17 @@ Result<void> add_message(Reading& reading, std::string_view bytes, ByteView whol
 }  // namespace
 
 bool is_hl7v2(std::string_view beginning) {
-  beginning = beginning.substr(0, 1024);
-  return v2::begins_with_header(v2::without_padding(narrowed(beginning).value_or(std::string(beginning))));
+  return v2::begins_with_header(v2::without_padding(fhir::narrowed_text(beginning.substr(0, 1024))));
 }
 
-Result<Reading> read_hl7v2_file(ByteView bytes, const v2::KnownZones& zones) {
-  const std::optional<std::string> converted = narrowed(as_text(bytes));
-  TRY(const std::vector<std::string_view> messages, v2::split_messages(converted ? *converted : as_text(bytes)));
+Result<Reading> read_hl7v2_file(ByteView bytes, const Decoding& decoding, const v2::KnownZones& zones) {
+  TRY(const std::string text, without_utf16(as_text(bytes), decoding));
+  TRY(const std::vector<std::string_view> messages, v2::split_messages(text));
   Reading reading{Format::hl7v2};
   const std::vector<fhir::Emr>& records = reading.imported.records;
   std::size_t size = 0, counted = 0;
   for (std::size_t i = 0; i < messages.size(); ++i) {
-    const Result<void> added = add_message(reading, messages[i], messages.size() == 1 ? bytes : ByteView(), zones);
+    const Result<void> added = add_message(reading, messages[i], messages.size() == 1 ? bytes : ByteView(), decoding, zones);
     if (!added) return failure("HL7 message {0}: {1}", {std::to_string(i + 1), added.error()});
     for (; counted < records.size(); ++counted) size += std::get<Bytes>(records[counted].content).size();
     if (size > fhir::most_records_size) return failure("its messages make more than 256 MiB of records: split the file");

@@ -14,6 +14,6 @@ inline constexpr std::string_view hl7v2_media_type = "x-application/hl7-v2+er7";
 [[nodiscard]] bool is_hl7v2(std::string_view beginning);
 
 // Makes one record for each message and patient, without unwrapping it. Failure: a message is broken, or none is about a patient.
-[[nodiscard]] Result<Reading> read_hl7v2_file(ByteView bytes, const v2::KnownZones& zones = {});
+[[nodiscard]] Result<Reading> read_hl7v2_file(ByteView bytes, const Decoding& decoding = {}, const v2::KnownZones& zones = {});
 
 }  // namespace caduceus::formats

@@ -8,7 +8,6 @@
 #include "core/base/bytes.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/format.h"
-#include "host/formats/text_decoding.h"
 
 namespace caduceus::formats::v2 {
 namespace {
@@ -52,8 +51,8 @@ std::optional<std::string> escaped_by(std::string_view name, const Syntax& synta
 }
 
 // Removes a run of escapes from the text, and returns its meaning. One character may take several hexadecimal escapes.
-std::string take_escapes(std::string_view& text, const Syntax& syntax) {
-  const std::string_view all = text;
+Result<std::string> take_escapes(std::string_view& text, const Syntax& syntax) {
+  const std::size_t size = text.size();
   std::string bytes;
   while (text.starts_with(syntax.escape)) {
     const std::size_t end = text.find(syntax.escape, 1);
@@ -62,9 +61,19 @@ std::string take_escapes(std::string_view& text, const Syntax& syntax) {
     bytes += *meaning;
     text.remove_prefix(end + 1);
   }
-  if (text.size() != all.size()) return decoded_text(bytes, syntax.encoding).value_or(std::string(all.substr(0, all.size() - text.size())));
+  if (text.size() != size) return decoded_text(bytes, syntax.encoding, syntax.decoding);
   text.remove_prefix(1);
-  return {syntax.escape};
+  return std::string{syntax.escape};
+}
+
+// Hexadecimal escapes hold bytes of the message's character set.
+Result<void> check_escapes(std::string_view text, const Syntax& syntax) {
+  if (syntax.decoding.is_stored || text.find(std::string{syntax.escape, 'X'}) == npos) return {};
+  for (std::size_t at = text.find(syntax.escape); at != npos; at = text.find(syntax.escape)) {
+    text.remove_prefix(at);
+    TRY_VOID(take_escapes(text, syntax));
+  }
+  return {};
 }
 
 // The second byte of a Chinese character in the header may look like a delimiter, and shift MSH-18 to the right.
@@ -181,7 +190,9 @@ std::string Field::text() const {
   for (std::string_view rest = empty() ? std::string_view() : raw_; !rest.empty();) {
     const char c = rest.front();
     if (c == syntax_->escape) {
-      plain += take_escapes(rest, *syntax_);
+      const std::string_view before = rest;
+      const auto meaning = take_escapes(rest, *syntax_);
+      plain += meaning ? *meaning : before.substr(0, before.size() - rest.size());
       continue;
     }
     rest.remove_prefix(1);
@@ -246,12 +257,14 @@ Result<std::vector<std::string_view>> split_messages(std::string_view bytes) {
   return all;
 }
 
-Result<Message> parse_message(std::string_view bytes) {
+Result<Message> parse_message(std::string_view bytes, const Decoding& decoding) {
   TRY(Syntax syntax, syntax_of(bytes));
+  syntax.decoding = decoding;
   const auto too_large = [] { return failure("it has more than 24 MiB, 20,000 segments or 100,000 repetitions"); };
   if (bytes.size() > most_message_size || std::cmp_greater(std::ranges::count(bytes, syntax.repetition), most_repetitions))
     return too_large();
-  TRY(const std::string text, decoded_text(bytes, syntax.encoding));
+  TRY(const std::string text, decoded_text(bytes, syntax.encoding, decoding));
+  TRY_VOID(check_escapes(text, syntax));
   if (!text.starts_with(bytes.substr(0, 4))) return failure("it does not begin with an MSH segment");
   Message message{std::make_unique<Syntax>(std::move(syntax)), {}, bytes};
   SegmentList segments(message);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "host/formats/text_decoding.h"
 
 namespace caduceus::formats::v2 {
 
@@ -17,6 +18,7 @@ inline constexpr std::size_t most_message_size = std::size_t{24} << 20U;
 struct Syntax {
   char field = '|', component = '^', repetition = '~', escape = '\\', subcomponent = '&';
   std::string encoding{};  // as iconv names it; empty if MSH-18 is
+  Decoding decoding{};
 };
 inline const Syntax standard_syntax;
 
@@ -83,6 +85,6 @@ struct Message {
 [[nodiscard]] Result<std::vector<std::string_view>> split_messages(std::string_view bytes);
 
 // Parses one result of split_messages(). A failure quotes no patient's data. REQUIRES: the bytes outlive the message.
-[[nodiscard]] Result<Message> parse_message(std::string_view bytes);
+[[nodiscard]] Result<Message> parse_message(std::string_view bytes, const Decoding& decoding = {});
 
 }  // namespace caduceus::formats::v2

@@ -98,6 +98,7 @@ PatientPart read_part(const Message& message, Segments segments) {
   const Segment &pid = first_named(segments, "PID"), &evn = first_named(segments, "EVN");
   to.pid = &pid;
   to.derived.heading.patient = person_in(pid);
+  to.derived.charset = message.syntax->decoding.charset;
   to.derived.is_restricted = is_confidential(message.header()) || std::ranges::any_of(segments, is_confidential);
   to.derived.awaits_release = asks_for_hold(message.header()) || std::ranges::any_of(segments, asks_for_hold);
   if (message.is_test()) {

@@ -102,7 +102,7 @@ TEST(hl7v2, decodes_the_character_set_before_it_looks_for_delimiters) {
     return part_of(msh("ADT^A01", 10, charset) + "PID|1||1||" + bytes + "||1961").derived.heading.patient.name();
   };
   EXPECT_EQ(name("GB 18030-2000", "\xcd\xf5^\x96\x7c"), "王東");
-  EXPECT_EQ(name("", "\xcd\xf5^\xd0\xa1\xc3\xf7"), "王小明");
+  EXPECT_EQ(name("GBK", "\xcd\xf5^\xd0\xa1\xc3\xf7"), "王小明");
   EXPECT_EQ(name("8859/2", "Wa\xb3^Jan"), "Jan Wał");
   EXPECT_EQ(name("8859/1", "Müller"), "Müller");
   EXPECT_EQ(name("8859/1", "M\\XFC\\ller"), "Müller");

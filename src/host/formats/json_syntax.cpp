@@ -27,7 +27,7 @@ std::optional<std::size_t> syntax_error_in(std::string_view text) {
 }  // namespace
 
 Result<void> check_fhir_syntax(std::string_view bytes) {
-  TRY(const std::string decoded, decoded_text(bytes));
+  TRY(const std::string decoded, decoded_json(bytes));
   const std::string_view text = decoded;
   const bool is_one_a_line = !syntax_error_in(text.substr(0, text.find_first_of("\r\n", text.find_first_not_of(" \t\r\n"))));
   for (std::size_t at = 0; at < text.size();) {

@@ -17,6 +17,7 @@ Checked<Enclosed> enclosed_in_export(ByteView part) {
   Expansion expansion;
   static_cast<void>(expansion.count(Expansion::most_bytes - std::min(Expansion::most_bytes, least_room + (most_growth * part.size()))));
   auto found = enclosed_in(labelled_file(fhir::wrapper_labels("{}"), "Export", "application/zip", part, {}), expansion);
+  if (!found && is_undecodable(found.error())) return reject(Reject::document_damaged);
   if (!found) return reject(is_about_another(found.error()) ? Reject::document_person : Reject::document_archive);
   return *std::move(found);
 }

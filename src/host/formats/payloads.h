@@ -13,12 +13,16 @@ class Expansion {
  public:
   static constexpr std::uint64_t most_bytes = fhir::most_records_size, most_files = 20'000, deepest = 8;
 
+  explicit Expansion(Decoding of_input = {}) : decoding(std::move(of_input)) {}
+
   // Failure: a limit is exceeded, now or earlier.
   [[nodiscard]] Result<void> count(std::uint64_t bytes, std::uint64_t files = 0);
   // Runs a step one level deeper.
   [[nodiscard]] Result<void> descend(const std::function<Result<void>()>& step);
   // Says whether a payload's failure refuses the whole input. After any other, the payload is kept unread.
-  [[nodiscard]] bool refuses(const Failure& why) const { return is_exceeded_ || is_about_another(why); }
+  [[nodiscard]] bool refuses(const Failure& why) const { return is_exceeded_ || is_about_another(why) || is_undecodable(why); }
+
+  Decoding decoding;  // of the input, or of the attachment that is being read
 
  private:
   std::uint64_t bytes_ = 0, files_ = 0, depth_ = 0;
@@ -37,12 +41,14 @@ class Expansion {
 // Does the same for an archive, whose record as a plain file is `whole`.
 [[nodiscard]] Result<Reading> read_archive(fhir::Emr whole, const ReadOptions& options, Expansion& expansion);
 // Returns the heading of an archive's first DICOM file.
-[[nodiscard]] std::optional<Heading> archived_study(const std::filesystem::path& file);
+[[nodiscard]] std::optional<Heading> archived_study(const std::filesystem::path& file, const Decoding& decoding);
 
 // A stored record cannot be refused any more: what would refuse it becomes an unread part.
 enum class Arrival : std::uint8_t { now, earlier };
 [[nodiscard]] Result<Enclosed> unwrap(RecordBundle& record, Expansion& expansion, Arrival arrival);
 [[nodiscard]] Result<Enclosed> unwrap(fhir::Emr& record, Expansion& expansion);
 [[nodiscard]] Result<Enclosed> enclosed_in(std::string_view json, Expansion& expansion);
+// Returns the JSON, in which each attachment that needs the expansion's stated character set has it in its contentType.
+[[nodiscard]] std::string with_charsets(std::string_view json, Expansion& expansion);
 
 }  // namespace caduceus::formats

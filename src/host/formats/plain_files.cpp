@@ -11,7 +11,7 @@ namespace caduceus::formats {
 std::optional<std::string> wrapped_plain_file(std::string_view file) {
   const Format format = file.starts_with('{') ? Format::fhir : format_of(file, {});
   if (format != Format::cda && format != Format::hl7v2 && format != Format::zip) return std::nullopt;
-  Expansion expansion;
+  Expansion expansion({.is_stored = true});
   const auto reading = read_payload({as_bytes(file)}, {}, expansion);
   const auto gives = [&](const char* type) { return std::ranges::count(reading->imported.records, type, &fhir::Emr::media_type) > 0; };
   // The documents beside a study are records of their own, which may have been withdrawn since.

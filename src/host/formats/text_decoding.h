@@ -1,7 +1,6 @@
-// Converts text to UTF-8 from the encodings in which hospitals' systems and editors save it.
+// Decodes what hospitals' systems and editors have saved, or says why it cannot (docs/reference/interfaces.md, "Character sets").
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -9,13 +8,31 @@
 
 namespace caduceus::formats {
 
-// Converts from the encoding with this name, as iconv knows it. Nothing if the name is unknown or a byte does not fit.
-[[nodiscard]] std::optional<std::string> converted_text(std::string_view bytes, const std::string& encoding);
+// What is known of an input beside its bytes.
+struct Decoding {
+  std::string charset{};   // what the sender states for text that declares none
+  bool is_stored = false;  // it is in a record already, and an earlier release may have guessed its character set
+};
 
-// Returns valid UTF-8 without a byte order mark. Editors re-encode a file without changing its declaration, so a mark,
-// UTF-16 and valid UTF-8 overrule `declared`, which is a name such as "GBK" or "ISO-8859-1". Without a declaration that
-// fits, the text is taken for GB18030 or Windows-1252. Failure: the message names the encoding and the cause.
-[[nodiscard]] Result<std::string> decoded_text(std::string_view bytes, std::string_view declared = {});
+// Returns valid UTF-8 without a byte order mark, by the rule of clinical::charset_of(). `declared` is what the text's own
+// format says, such as "GBK". Failure: is_undecodable().
+[[nodiscard]] Result<std::string> decoded_text(std::string_view bytes, std::string_view declared, const Decoding& decoding = {});
+
+// Decodes UTF-16, and leaves other bytes to a reader that finds their declaration first.
+[[nodiscard]] Result<std::string> without_utf16(std::string_view bytes, const Decoding& decoding = {});
+
+// Decodes JSON, which is UTF-8 or UTF-16 whatever its sender states. Failure: the message has the line.
+[[nodiscard]] Result<std::string> decoded_json(std::string_view bytes);
+
+// The failure of text that is not UTF-8, and whose character set nobody has named.
+[[nodiscard]] Failure missing_charset();
+// Says whether a failure, or its cause, is that one.
+[[nodiscard]] bool lacks_charset(const Failure& why);
+// Says whether it is that one, or that of text which does not fit its character set.
+[[nodiscard]] bool is_undecodable(const Failure& why);
+
+// Checks the value of --charset, which may be empty.
+[[nodiscard]] Result<void> check_charset(const std::string& name);
 
 // Returns the number of the line that has this offset, whichever line ends the text uses.
 [[nodiscard]] std::string line_at(std::string_view text, std::size_t offset);

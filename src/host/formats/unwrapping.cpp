@@ -2,13 +2,17 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "core/base/json_limits.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/base64.h"
+#include "core/clinical/charset.h"
 #include "core/clinical/entry.h"
 #include "core/crypto/hash.h"
+#include "host/fhir/file.h"
 #include "host/fhir/json_edit.h"
+#include "host/fhir/json_text.h"
 #include "host/fhir/labels.h"
 #include "host/formats/mime_parts.h"
 #include "host/formats/payloads.h"
@@ -56,6 +60,13 @@ void make_addresses_unique(RecordBundle& payload, std::string_view text) {
   }
 }
 
+bool needs_stated_charset(std::string_view attachment, Expansion& expansion) {
+  const Decoding stated = std::exchange(expansion.decoding, {});
+  const auto found = enclosed_in(R"({"resourceType":"Binary")" + fhir::members_without(attachment, {"resourceType"}) + "}", expansion);
+  expansion.decoding = stated;
+  return !found && lacks_charset(found.error());
+}
+
 class Unwrapper {
  public:
   Unwrapper(RecordBundle& record, Expansion& expansion, Arrival arrival)
@@ -65,13 +76,17 @@ class Unwrapper {
   Result<void> open_from(std::size_t first) {
     const std::span<const RecordEntry> own = std::span(entries_).subspan(first);
     if (std::ranges::none_of(own, may_have_attachments, &RecordEntry::text)) return {};
+    for (RecordEntry& entry : std::span(entries_).subspan(first)) {
+      const std::string before = std::exchange(entry.text, with_charsets(entry.text, expansion_));
+      found_.has_new_charsets = found_.has_new_charsets || entry.text != before;
+    }
     const clinical::Resources resources(RecordBundle{R"({"resourceType":"Bundle","entry":[)", "]}", {own.begin(), own.end()}}.text());
     if (first == 0) known_ = subjects_of(resources);
     std::map<std::size_t, std::string> labels;
     for (const Wrapped& one : wrapped_in(resources)) {
       const std::size_t position = first + one.position;
       if (!labels.contains(position)) labels[position] = fhir::wrapper_labels(entries_[position].resource());
-      TRY_VOID(open({position, one.title, labels[position]}, one.data->raw()));
+      TRY_VOID(open({position, one.title, labels[position]}, one.data->raw(), one.media_type));
     }
     return {};
   }
@@ -83,6 +98,7 @@ class Unwrapper {
     std::size_t position;
     std::string title;
     const clinical::Value* data;
+    std::string media_type;
   };
   struct Wrapper {
     std::size_t position;
@@ -105,19 +121,23 @@ class Unwrapper {
     for (const clinical::Resource& one : holders) {
       for (const clinical::Value* const attachment : attachments_of(*one.value)) {
         const std::string url = (*attachment)["url"].text();
-        const clinical::Value& data = ((*attachment)["data"].is_null() ? resources.find(url, one) : *attachment)["data"];
+        const clinical::Value& file = (*attachment)["data"].is_null() ? resources.find(url, one) : *attachment;
+        const clinical::Value& data = file["data"];
         if (data.is_null() && !url.empty()) found_.links.push_back(url);
         if (data.is_null() || !seen.insert(&data).second || standing(one) == 2) continue;
-        all.push_back({one.position, shown_text((*attachment)["title"].raw(), 160), &data});
+        all.push_back({one.position, shown_text((*attachment)["title"].raw(), 160), &data,
+                       clinical::attached_media_type((*attachment)["contentType"].text(), file["contentType"].text())});
       }
     }
     return all;
   }
 
-  Result<void> open(const Wrapper& wrapper, const std::string& base64) {
+  Result<void> open(const Wrapper& wrapper, const std::string& base64, const std::string& media_type) {
     const Bytes bytes = from_base64(base64).value_or(Bytes());
     const std::size_t before = entries_.size();
-    Result<void> read = read_file(wrapper, as_text(bytes));
+    const std::string outer = std::exchange(expansion_.decoding.charset, clinical::charset_parameter(media_type));
+    Result<void> read = read_file(wrapper, as_text(bytes), clinical::is_text_type(media_type));
+    expansion_.decoding.charset = outer;
     if (!read && arrival_ == Arrival::now && expansion_.refuses(read.error())) return read;
     if (read) return {};
     entries_.resize(before);
@@ -128,9 +148,9 @@ class Unwrapper {
     return {};
   }
 
-  Result<void> read_file(const Wrapper& wrapper, std::string_view bytes) {
+  Result<void> read_file(const Wrapper& wrapper, std::string_view bytes, bool is_text = false) {
     const auto parts = mime_parts(bytes);
-    if (!parts && format_of(bytes, {}) == Format::other) return {};
+    if (!parts && format_of(bytes, {}) == Format::other) return is_text ? check_text(bytes) : Result<void>();
     if (!opened_.insert(sha256(as_bytes(bytes))).second) return {};
     TRY_VOID(expansion_.count(bytes.size(), 1));
     return expansion_.descend([&]() -> Result<void> {
@@ -138,6 +158,14 @@ class Unwrapper {
       for (const std::string& part : *parts) TRY_VOID(read_file(wrapper, part));
       return {};
     });
+  }
+
+  // Senders also call a PDF or a picture text, which the apps cannot misread.
+  Result<void> check_text(std::string_view bytes) const {
+    const std::string seen = fhir::media_type_of(as_bytes(bytes.substr(0, 4096)), {});
+    if (expansion_.decoding.is_stored || (!seen.starts_with("text/") && !seen.ends_with("xml"))) return {};
+    const auto text = decoded_text(bytes, clinical::markup_charset(bytes), expansion_.decoding);
+    return text ? Result<void>() : failure("in an attachment: {0}", {text.error()});
   }
 
   Result<void> take_payload(const Wrapper& wrapper, std::string_view bytes) {
@@ -211,6 +239,26 @@ class Unwrapper {
 
 bool is_about_another(const Failure& why) { return why.pattern == wraps_another().pattern || why.pattern == several_patients().pattern; }
 
+std::string with_charsets(std::string_view json, Expansion& expansion) {
+  if (expansion.decoding.charset.empty() || json.find(R"("data")") == std::string_view::npos) return std::string(json);
+  if (fhir::member_json(json, "data").starts_with('"')) {
+    if (!needs_stated_charset(json, expansion)) return std::string(json);
+    const std::string type = clinical::first_of({fhir::text_member(json, "contentType"), "application/octet-stream"});
+    const std::string named = clinical::with_charset(type, clinical::standard_charset(expansion.decoding.charset));
+    return "{" + fhir::members_without(json, {"contentType"}).substr(1) + R"(,"contentType":)" + Json(named).dump() + "}";
+  }
+  auto values = fhir::elements_of(json, std::string_view::npos).value_or(std::vector<std::string_view>());
+  for (const fhir::Member& one : fhir::members_of(json, std::string_view::npos).value_or(std::vector<fhir::Member>()))
+    values.push_back(one.value);
+  std::string all;
+  const char* copied = json.data();
+  for (const std::string_view value : values) {
+    all.append(copied, value.data()).append(with_charsets(value, expansion));
+    copied = std::to_address(value.end());
+  }
+  return all.append(copied, std::to_address(json.end()));
+}
+
 Result<Enclosed> unwrap(RecordBundle& record, Expansion& expansion, Arrival arrival) {
   std::erase_if(record.entries, [](const RecordEntry& one) { return one.within.has_value(); });
   Unwrapper unwrapper(record, expansion, arrival);
@@ -224,7 +272,7 @@ Result<Enclosed> unwrap(fhir::Emr& record, Expansion& expansion) {
   RecordBundle bundle = RecordBundle::of(as_text(*bytes));
   const std::size_t before = bundle.entries.size();
   TRY(Enclosed found, unwrap(bundle, expansion, Arrival::now));
-  if (bundle.entries.size() == before && (before == 0 || !bundle.entries.back().within)) return found;
+  if (!found.has_new_charsets && bundle.entries.size() == before && (before == 0 || !bundle.entries.back().within)) return found;
   const std::string text = bundle.text();
   if (bundle.entries.size() >= fhir::most_entries || text.size() > fhir::most_records_size || !check_json_limits(text, most_record_values))
     return failure("it has more entries or text than one record can hold: export it in several parts");

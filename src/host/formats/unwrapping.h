@@ -18,6 +18,7 @@ struct Enclosed {
   clinical::Texts links{};                 // addresses of attachments whose content did not come
   clinical::Texts threads{};               // as Heading has them
   clinical::SecurityLabels labels{};
+  bool has_new_charsets = false;  // an attachment got the character set that the sender states
 };
 
 [[nodiscard]] inline Failure link_only_warning() {
@@ -27,7 +28,8 @@ struct Enclosed {
 // Appends the entries of each CDA document, HL7 v2 message and FHIR text that a FHIR record has in a DocumentReference,
 // Binary, DiagnosticReport or Media, also inside ZIP archives and each other, and renews the keywords. The record's own
 // entries keep their bytes and positions. What an earlier call appended is replaced. Other records stay as they are.
-// A broken document becomes an unread part. Failure: a limit is exceeded, or a document contradicts the record's patient.
+// A broken document becomes an unread part. Failure: a limit is exceeded, a text does not decode, or a document contradicts
+// the record's patient.
 [[nodiscard]] Result<Enclosed> unwrap(fhir::Emr& record);
 
 // Makes the same checks of one resource or bundle, and keeps no entries.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/words/refusals.h"
+#include "core/clinical/charset.h"
 #include "host/fhir/preconditions.h"
 #include "host/store/durable_file.h"
 #include "servers/http/page_service.h"
@@ -136,6 +137,7 @@ FhirRequest read_request(const HttpRequest& request, std::string_view path, std:
   read.has_version_precondition =
       !read.known_versions.empty() || !request.header("if-match").empty() || !request.header("if-unmodified-since").empty();
   read.security_context = request.header("x-security-context");
+  read.charset = clinical::charset_parameter(request.header("content-type"));
   return read;
 }
 

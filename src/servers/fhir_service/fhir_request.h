@@ -69,6 +69,7 @@ struct FhirRequest {
   bool is_file = false;  // it is no JSON
   std::string if_none_exist;
   bool has_version_precondition = false;  // If-Match, If-None-Match or If-Unmodified-Since
+  std::string charset;  // of Content-Type
 
   // Returns the value of the first parameter of this name; empty: there is none.
   [[nodiscard]] std::string parameter(std::string_view name) const;

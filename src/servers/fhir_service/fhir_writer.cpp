@@ -5,6 +5,7 @@
 #include "client/doctor/doctor_operations.h"
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/charset.h"
 #include "core/clinical/proposal.h"
 #include "core/roles/doctor/patient_index.h"
 #include "host/fhir/bundle.h"
@@ -13,6 +14,7 @@
 #include "host/fhir/validate.h"
 #include "host/formats/json_syntax.h"
 #include "host/formats/labelled_file.h"
+#include "host/formats/text_decoding.h"
 #include "host/net/certificate.h"
 #include "host/store/durable_file.h"
 #include "servers/fhir_service/fhir_answer.h"
@@ -21,8 +23,6 @@
 
 namespace caduceus {
 namespace {
-
-constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
 
 std::string status_line(unsigned status) { return std::to_string(status) + " " + std::string(reason_of(status)); }
 
@@ -36,27 +36,26 @@ class FhirWriter {
   FhirResult<HttpResponse> answer() {
     if (!batch_.reads.empty()) return continue_batch();
     TRY_VOID(check_preconditions(request_, !request_.path.empty() && !clinical::is_among(request_.path.front(), {"Binary", "Bundle"})));
-    if (request_.is_file) return post_file(request_.body, request_.security_context);
+    if (request_.is_file) return post_file(request_.body, request_.security_context, request_.charset);
     const auto body = read_whole(request_.body, fhir::most_bundle_size);
     if (!body) return tl::unexpected(refusal_of(body.error()));
-    std::string_view text = as_text(body->expose());
-    const fhir::Encoding encoding = fhir::encoding_of(text);
-    const bool is_wide = encoding == fhir::Encoding::utf16le || encoding == fhir::Encoding::utf16be;
-    const std::string decoded = is_wide ? fhir::utf8_of_utf16(text, encoding) : std::string();
-    if (is_wide) text = decoded;
-    if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
-    auto answered = post_json(text);
+    const auto text = formats::decoded_json(as_text(body->expose()));
+    if (!text) return unreadable(text.error());
+    auto answered = post_json(*text);
     const bool is_unread = !answered && (answered.error().status == 400 || answered.error().reason == "patient_unclear");
     if (!is_unread) return answered;
-    const bool is_unicode = is_wide || encoding == fhir::Encoding::utf8;
-    const Result<void> readable = is_unicode ? formats::check_fhir_syntax(text) : failure(std::string(fhir::name_of(encoding)));
-    if (readable) return answered;
-    auto broken = refuse(400, "structure", Phrase::fhir_no_resource, {});
-    broken.value().text += " (" + in_words(request_.language, readable.error()) + ")";
-    return broken;
+    const Result<void> readable = formats::check_fhir_syntax(*text);
+    if (!readable) return unreadable(readable.error());
+    return answered;
   }
 
  private:
+  [[nodiscard]] tl::unexpected<FhirRefusal> unreadable(const Failure& why) const {
+    auto broken = refuse(400, "structure", Phrase::fhir_no_resource, {});
+    broken.value().text += " (" + in_words(request_.language, why) + ")";
+    return broken;
+  }
+
   FhirResult<HttpResponse> post_json(std::string_view text) {
     const std::string type = request_.path.empty() ? "Bundle" : request_.path.front();
     const std::string posted = text_member(text, "resourceType");
@@ -107,18 +106,19 @@ class FhirWriter {
     const std::filesystem::path file = request_.body.parent_path() / default_file_name(fhir::text_at(tree, "/contentType"));
     if (const auto written = write_durably(file, *bytes, IfExists::replace); !written) return tl::unexpected(refusal_of(written.error()));
     const std::string whose = clinical::first_of({fhir::text_at(tree, "/securityContext/reference"), request_.security_context});
-    if (!clinical::has_security_label(fhir::wrapper_labels(text))) return post_file(file, whose);
+    const std::string charset = clinical::charset_parameter(fhir::text_at(tree, "/contentType"));
+    if (!clinical::has_security_label(fhir::wrapper_labels(text))) return post_file(file, whose, charset);
     const std::string document =
         formats::labelled_file(text, file.filename(), media_type_of_record(file, nullptr), *bytes, "Patient/" + id_in_reference(whose));
     if (const auto written = write_durably(request_.body, as_bytes(document), IfExists::replace); !written)
       return tl::unexpected(refusal_of(written.error()));
-    return post_file(request_.body, whose);
+    return post_file(request_.body, whose, charset);
   }
 
-  FhirResult<HttpResponse> post_file(const std::filesystem::path& file, const std::string& whose) {
+  FhirResult<HttpResponse> post_file(const std::filesystem::path& file, const std::string& whose, const std::string& charset) {
     TRY_VOID(may(TokenRight::write));
     const std::string media_type = media_type_of_record(file, nullptr);
-    TRY(const PostedFile done, write_file(session_, request_, file, whose));
+    TRY(const PostedFile done, write_file(session_, request_, file, whose, charset));
     const FhirJson made{{"resourceType", "Binary"},
                         {"id", done.id},
                         {"contentType", media_type},

@@ -51,6 +51,6 @@ struct PostedFile {
   unsigned status = 201;
 };
 [[nodiscard]] FhirResult<PostedFile> write_file(DoctorSession& session, const FhirRequest& request, const std::filesystem::path& file,
-                                                const std::string& whose);
+                                                const std::string& whose, const std::string& charset);
 
 }  // namespace caduceus

@@ -62,7 +62,7 @@ FhirRefusal other_patient(const Session& session, const std::string& why) {
 }
 
 FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesystem::path& file, const Identity& patient,
-                                       bool is_all_or_nothing) {
+                                       bool is_all_or_nothing, const std::string& charset = {}) {
   const ImportedFiles imported(session);
   ChartInput for_patient;
   for_patient.patient.known = to_string(patient);
@@ -77,6 +77,7 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
   };
   SourceInput input;
   input.files = {file};
+  input.words.charset = charset;
   auto sources = read_sources(session, input, Purpose::write, by_number);
   if (!sources) return tl::unexpected(without_path(refusal_of(sources.error()), file));
   PostedSources done{{}, sources->left_out};
@@ -271,10 +272,10 @@ FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, co
 }
 
 FhirResult<PostedFile> write_file(DoctorSession& session, const FhirRequest& request, const std::filesystem::path& file,
-                                  const std::string& whose) {
+                                  const std::string& whose, const std::string& charset) {
   const FhirChart chart(session, request, FhirChart::Asks::nobody);
   TRY(const Identity patient, whose_file(chart, whose));
-  TRY(const PostedSources written, write_posted(session, file, patient, true));
+  TRY(const PostedSources written, write_posted(session, file, patient, true, charset));
   if (written.records.empty()) return tl::unexpected(FhirRefusal{422, "invalid", written.left_out.front().why, {}, {}});
   return written.records.front();
 }

@@ -15,6 +15,7 @@ struct FeedCall {
   std::string_view json;  // the body in UTF-8, unless it is a file
   const OwnNode& node;
   std::function<Result<MadeInvitation>(const clinical::Person&)> invite{};
+  std::string charset{};  // of text that declares none, even in its media type
 
   [[nodiscard]] tl::unexpected<FhirRefusal> refuse(unsigned status, std::string code, const Failure& why) const {
     return tl::unexpected(FhirRefusal{status, std::move(code), in_words(request.language, why), why.reason, {}});

@@ -8,6 +8,7 @@
 #include "core/base/version.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/validate.h"
+#include "host/formats/text_decoding.h"
 #include "host/runtime/system.h"
 #include "servers/fhir_service/fhir_listener.h"
 #include "servers/fhir_service/fhir_server.h"
@@ -100,19 +101,23 @@ FhirResult<std::string> decoded_body(const HttpRequest& http, const FhirRequest&
   if (request.is_file) return std::string();
   const auto bytes = read_whole(request.body, fhir::most_bundle_size);
   if (!bytes) return feed_refusal(503, "transient", in_words(request.language, bytes.error()));
-  const std::string_view text = as_text(bytes->expose());
-  const fhir::Encoding encoding = fhir::encoding_of(text);
-  if (encoding == fhir::Encoding::utf16le || encoding == fhir::Encoding::utf16be) return fhir::utf8_of_utf16(text, encoding);
-  if (encoding != fhir::Encoding::utf8) return feed_refusal(400, "structure", say(request.language, Phrase::fhir_no_resource));
-  return std::string(text.substr(text.starts_with("\xef\xbb\xbf") ? 3 : 0));
+  auto text = formats::decoded_json(as_text(bytes->expose()));
+  if (!text) return feed_refusal(400, "structure", in_words(request.language, text.error()));
+  return *std::move(text);
 }
 
 }  // namespace
 
 class FeedServer::Service final : public HttpService {
  public:
-  Service(HospitalFolder folder, Network network, MemberSecrets hospital, Language language, const std::string& address)
-      : folder_(std::move(folder)), network_(std::move(network)), hospital_(std::move(hospital)), language_(language), address_(address) {}
+  Service(HospitalFolder folder, Network network, MemberSecrets hospital, Language language, std::string charset,
+          const std::string& address)
+      : folder_(std::move(folder)),
+        network_(std::move(network)),
+        hospital_(std::move(hospital)),
+        language_(language),
+        charset_(std::move(charset)),
+        address_(address) {}
 
   // Removes the bodies that a crash has left.
   void start() {
@@ -239,7 +244,7 @@ class FeedServer::Service final : public HttpService {
     try {
       TRY(const std::string json, decoded_body(http, request));
       const auto invites = [this](const clinical::Person& person) { return invite_person(folder_, hospital_, person); };
-      return route_of(request)->answer({http, request, json, workers_node(), invites});
+      return route_of(request)->answer({http, request, json, workers_node(), invites, charset_});
     } catch (const std::exception& error) {  // of libraries
       return feed_refusal(500, "exception", error.what());
     }
@@ -249,6 +254,7 @@ class FeedServer::Service final : public HttpService {
   const Network network_;
   const MemberSecrets hospital_;
   const Language language_;
+  const std::string charset_;
   const std::string& address_;
   const AccessTokens tokens_{folder_.path(), hospital_.table_key()};
   TokenPlaces places_{FhirServer::most_at_once};
@@ -259,11 +265,11 @@ class FeedServer::Service final : public HttpService {
 FeedServer::FeedServer() = default;
 
 Result<std::unique_ptr<FeedServer>> FeedServer::open(const HttpPlace& place, const HospitalFolder& folder, const Network& network,
-                                                     const SecretBytes& passphrase, Language language) {
+                                                     const SecretBytes& passphrase, Language language, const std::string& charset) {
   TRY(MemberSecrets hospital, MemberFolder(folder.path()).open(passphrase));
   hospital.consensus.reset();
   std::unique_ptr<FeedServer> made(new FeedServer());
-  made->service_ = std::make_unique<Service>(folder, network, std::move(hospital), language, made->address_);
+  made->service_ = std::make_unique<Service>(folder, network, std::move(hospital), language, charset, made->address_);
   TRY(made->server_, listen_for_fhir(place, *made->service_, language));
   made->address_ = fhir_address(place, made->server_->port());
   return made;

@@ -11,7 +11,8 @@ class FeedServer {
  public:
   // Listens. Nobody is answered until start(). Failure: the port is taken; what is wrong with the certificate or the folder.
   [[nodiscard]] static Result<std::unique_ptr<FeedServer>> open(const HttpPlace& place, const HospitalFolder& folder,
-                                                                const Network& network, const SecretBytes& passphrase, Language language);
+                                                                const Network& network, const SecretBytes& passphrase, Language language,
+                                                                const std::string& charset);
   FeedServer(const FeedServer&) = delete;
   FeedServer& operator=(const FeedServer&) = delete;
   // Waits for the requests that have begun. REQUIRES: the node answers, or has closed its port.

@@ -2,11 +2,13 @@
 #include "client/hospital/patient_numbers.h"
 #include "client/intake/sent_documents.h"
 #include "client/intake/sent_entries.h"
+#include "core/clinical/charset.h"
 #include "core/clinical/proposal.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/preconditions.h"
 #include "host/formats/any_file.h"
 #include "host/formats/labelled_file.h"
+#include "host/formats/payloads.h"
 #include "servers/hospital_fhir/feed_call.h"
 
 namespace caduceus {
@@ -63,7 +65,7 @@ HttpResponse single_response(const FeedCall& call, const IntakeOutcome& one, std
 }
 
 IntakeSource source_of(const FeedCall& call) {
-  return {call.request.token.terms.name.value, false, call.request.language, call.request.base, {}, retries_unresolved(call)};
+  return {call.request.token.terms.name.value, false, call.request.language, call.request.base, {}, retries_unresolved(call), call.charset};
 }
 
 FhirResult<HttpResponse> write_bundle(const FeedCall& call) {
@@ -138,6 +140,12 @@ FhirResult<void> name_patient(const FeedCall& call, const std::string& whose, cl
   return {};
 }
 
+std::string charset_of_file(const FeedCall& call) {
+  const std::string own =
+      call.request.is_file ? call.request.charset : clinical::charset_parameter(fhir::text_member(call.json, "contentType"));
+  return clinical::first_of({clinical::standard_charset(own), call.charset});
+}
+
 // An archive that is sent as one patient's file stays one record, so that PUT and DELETE reach all of it.
 Result<formats::Reading> as_one_record(const FeedCall& call, formats::Reading members) {
   fhir::Emr record;
@@ -151,7 +159,8 @@ Result<formats::Reading> as_one_record(const FeedCall& call, formats::Reading me
   record.title = sent_name(call.http);
   record.media_type = "application/zip";
   formats::label_record("{}", record);
-  TRY(formats::Enclosed found, formats::unwrap(record));
+  formats::Expansion expansion({charset_of_file(call)});
+  TRY(formats::Enclosed found, formats::unwrap(record, expansion));
   formats::Reading whole{formats::Format::zip};
   whole.imported.records.push_back(std::move(record));
   formats::Heading& heading = whole.headings.emplace_back();
@@ -199,7 +208,7 @@ FhirResult<HttpResponse> write_binary_resource(const FeedCall& call) {
   const auto bytes = from_base64(fhir::text_member(call.json, "data"));
   if (!bytes) return call.refuse(400, "value", Failure("Binary.data is not base64"));
   const std::string whose = fhir::text_member(fhir::member_json(call.json, "securityContext"), "reference");
-  return write_documents(call, formats::read_any(formats::NamedBytes{*bytes, sent_name(call.http)}),
+  return write_documents(call, formats::read_any(formats::NamedBytes{*bytes, sent_name(call.http)}, {.charset = charset_of_file(call)}),
                          clinical::first_of({whose, call.request.security_context}), fhir::text_member(call.json, "contentType"));
 }
 
@@ -219,8 +228,8 @@ FhirResult<HttpResponse> answer_write(const FeedCall& call) {
   if (request.method == "DELETE") return write_resource(call);
   if (request.is_file) {
     const std::string_view declared = call.http.header("content-type");
-    return write_documents(call, formats::read_any(formats::FileGroup{request.body}), request.security_context,
-                           declared.substr(0, declared.find(';')));
+    return write_documents(call, formats::read_any(formats::FileGroup{request.body}, {.charset = charset_of_file(call)}),
+                           request.security_context, declared.substr(0, declared.find(';')));
   }
   if (type.empty()) return tl::unexpected(FhirRefusal{400, "structure", say(request.language, Phrase::fhir_no_resource), {}, {}});
   const bool is_at_its_type = type == (request.path.empty() ? "Bundle" : request.path.front());

@@ -9,6 +9,7 @@
 #include "client/operation/report.h"
 #include "client/words/refusals.h"
 #include "core/base/bounded_json.h"
+#include "core/clinical/charset.h"
 #include "servers/http/byte_range.h"
 #include "servers/http/content_coding.h"
 #include "servers/http/page_service.h"
@@ -193,7 +194,10 @@ HttpResponse content_response(RecordContent content, bool is_download) {
   std::string type = bare_media_type(content.media_type);
   const bool is_shown = std::ranges::find(shown_in_place, type) != shown_in_place.end();
   if (!is_shown && std::ranges::find(read_by_pages, type) == read_by_pages.end()) type = "application/octet-stream";
-  if (type.starts_with("text/")) type += "; charset=utf-8";
+  const std::string charset =
+      clinical::charset_parameter(clinical::shown_media_type(bare_media_type(content.media_type), as_text(content.bytes)));
+  if (type.starts_with("text/") || !charset.empty())
+    type = clinical::with_charset(type, charset.empty() ? clinical::utf8_charset : charset);
   // Older browsers show no PDF in a sandbox. Their viewers are one: nothing of the file runs in the page's name.
   const std::string sandbox = type == "application/pdf" ? "" : "; sandbox";
   HttpResponse response = HttpResponse::of(200, type, std::move(content.bytes));

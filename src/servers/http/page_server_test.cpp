@@ -21,6 +21,7 @@ Result<RecordContent> content_of(Diary& /*diary*/, const std::string& what) {
   if (what == "h1:1.1") return RecordContent{"image/png", "wound \"1\".png", bytes};
   if (what == "h1:1.2") return RecordContent{"TEXT/HTML; charset=utf-8", "../伤\u202Elmth.exe\r\nSet-Cookie: a=b", bytes};
   if (what == "h1:1.3") return RecordContent{"image/svg+xml\r\nX: y", "", bytes};
+  if (what == "old.txt") return RecordContent{"text/plain", "old.txt", {0xb5, 'g'}};
   if (what == "a/b.pdf") return RecordContent{"application/pdf", "b.pdf", bytes};
   return failure("there is no such record");
 }
@@ -183,6 +184,7 @@ TEST_F(PageServerTest, shows_only_what_cannot_act) {
   EXPECT_EQ(picture.value("Content-Security-Policy"), "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'; sandbox");
   EXPECT_TRUE(ask("GET", "/content/h1:1.1?download").value("Content-Disposition").starts_with("attachment; "));
   EXPECT_EQ(ask("GET", "/content/a/b.pdf").value("Content-Type"), "application/pdf");
+  EXPECT_EQ(ask("GET", "/content/old.txt").value("Content-Type"), "text/plain; charset=windows-1252");
 
   const TestAnswer page = ask("GET", "/content/h1:1.2");
   EXPECT_EQ(page.value("Content-Type"), "application/octet-stream");

@@ -65,15 +65,23 @@ std::string error_segment(const Verdict& verdict, const v2::Message& message) {
 
 }  // namespace
 
-v2::Message header_of(std::string_view message) {
+v2::Message header_of(std::string_view message, const std::string& charset) {
   message.remove_prefix(std::min(message.size(), message.find("MSH")));
-  auto parsed = v2::parse_message(message.substr(0, message.find_first_of("\r\n")));
+  std::string header(message.substr(0, message.find_first_of("\r\n")));
+  auto parsed = v2::parse_message(header, {charset});
+  if (!parsed) {
+    // The control id is ASCII even where a facility's name does not decode.
+    std::ranges::replace_if(header, [](unsigned char byte) { return byte >= 0x80; }, '?');
+    parsed = v2::parse_message(header);
+  }
+  if (parsed) parsed->bytes = parsed->segments.front().bytes = message.substr(0, header.size());
   return parsed ? *std::move(parsed) : *v2::parse_message("MSH|^~\\&|||||||||P|2.5.1");
 }
 
-std::string acknowledgement(std::string_view message, const Verdict& verdict, clinical::Seconds now, const std::string& control_id) {
+std::string acknowledgement(std::string_view message, const Verdict& verdict, clinical::Seconds now, const std::string& control_id,
+                            const std::string& charset) {
   constexpr std::size_t longest_summary = 80;
-  const v2::Message received = header_of(message);
+  const v2::Message received = header_of(message, charset);
   const v2::Segment& msh = received.header();
   const v2::Syntax& syntax = *received.syntax;
   const std::string code = acknowledgement_code(msh, verdict.kind);

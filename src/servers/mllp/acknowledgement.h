@@ -20,10 +20,10 @@ struct Verdict {
 };
 
 // Parses the MSH alone, so that a broken message is still answered under its control id.
-[[nodiscard]] formats::v2::Message header_of(std::string_view message);
+[[nodiscard]] formats::v2::Message header_of(std::string_view message, const std::string& charset);
 
 // Answers any bytes, with the message's own delimiters. Empty if the sender wants no acknowledgement, or sent one.
 [[nodiscard]] std::string acknowledgement(std::string_view message, const Verdict& verdict, clinical::Seconds now,
-                                          const std::string& control_id);
+                                          const std::string& control_id, const std::string& charset = {});
 
 }  // namespace caduceus::mllp

@@ -62,9 +62,9 @@ Result<bool> has_fed_death(const OwnNode& node, const Identity& patient) {
 // Takes one message, and counts it under its sender.
 class Reception {
  public:
-  Reception(const OwnNode& node, const Block& block, std::span<const std::string> senders)
-      : node_(node), numbers_(node), intake_(node), block_(block), senders_(senders) {
-    const v2::Message head = header_of(block.message);
+  Reception(const OwnNode& node, const Block& block, std::span<const std::string> senders, const std::string& charset)
+      : node_(node), numbers_(node), intake_(node), block_(block), senders_(senders), charset_(charset) {
+    const v2::Message head = header_of(block.message, charset);
     // A refused claim must not count as a sign of life from the real sender.
     if (is_allowed(head) && head.sender() != "@")
       source_.sender = shown_text(source_.name + ":" + head.sender(), IntakeSource::longest_name);
@@ -79,7 +79,7 @@ class Reception {
     const auto messages = v2::split_messages(block_.message);
     if (!messages) return counted({unreadable, "invalid", messages.error().message});
     if (messages->size() > 1) return counted({unreadable, "invalid", "send each message in an MLLP block of its own"});
-    const auto message = v2::parse_message(messages->front());
+    const auto message = v2::parse_message(messages->front(), {charset_});
     if (!message) return counted({invalid, "invalid", message.error().message});
     if (message->type() == "ACK") return Verdict{};
     if (!is_allowed(*message)) return counted({invalid, "sender_other", "--mllp-sender does not list this certificate with this sender"});
@@ -129,6 +129,7 @@ class Reception {
       correction.derived.narrative.push_back({part.derived.heading.title, "The patient is alive. 患者在世。"});
       read = document_of(message, correction);
     }
+    if (!read && formats::is_undecodable(read.error())) return counted({Verdict::Kind::invalid, "invalid", read.error().message});
     if (!read) return counted(refusal_with(formats::is_about_another(read.error()) ? "patient_other" : "too_large", read.error().message));
     IntakeDocument& document = **read;
     document.orders.is_alone = is_alone;
@@ -164,14 +165,15 @@ class Reception {
   Intake intake_;
   const Block& block_;
   std::span<const std::string> senders_;
+  const std::string& charset_;
   std::string item_;
 };
 
 }  // namespace
 
-Result<std::string> receive(const OwnNode& node, const Block& block, std::span<const std::string> senders) {
+Result<std::string> receive(const OwnNode& node, const Block& block, std::span<const std::string> senders, const std::string& charset) {
   if (v2::without_padding(block.message).empty() && !block.is_too_large) return std::string();  // a keep-alive
-  Reception reception(node, block, senders);
+  Reception reception(node, block, senders, charset);
   TRY(const Verdict verdict, reception.take());
   ByteArray<10> id{};
   SystemRandom().fill(id);
@@ -179,7 +181,7 @@ Result<std::string> receive(const OwnNode& node, const Block& block, std::span<c
     std::clog << "MLLP: refused a message (" + verdict.code + "), acknowledgement " + to_hex(id) + ": " + reception.described() + "\n";
   if (verdict.code.find("number_reused") != std::string::npos)
     std::clog << "MLLP: another patient's chart has a message's number (number_reused), acknowledgement " + to_hex(id) + "\n";
-  return acknowledgement(block.message, verdict, static_cast<clinical::Seconds>(wall_clock().value() / 1000), to_hex(id));
+  return acknowledgement(block.message, verdict, static_cast<clinical::Seconds>(wall_clock().value() / 1000), to_hex(id), charset);
 }
 
 }  // namespace caduceus::mllp

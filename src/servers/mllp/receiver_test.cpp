@@ -55,6 +55,26 @@ struct MllpReceiverTest : testing::Test, roles::FedHospital {
   static std::string letter(const std::string& number, const std::string& obx) { return "TXA|1|DS||||||||||" + number + "\rOBX|1|" + obx; }
 };
 
+TEST_F(MllpReceiverTest, RefusesAnUndeclaredCharacterSetUnlessTheFeedStatesIt) {
+  from = "H\xf4pital";
+  const std::string order = message("ORM^O01", "ORC|NW|901^EHR\rRXO|^Levothyroxine 50 \xb5g|1||tablet");
+  EXPECT_THAT(receive(node, {order}).value(), testing::AllOf(HasSubstr("MSA|AE|11|invalid"), HasSubstr("--charset")));
+  EXPECT_THAT(receive(node, {order}, {}, "windows-1252").value(), testing::AllOf(HasSubstr("MSA|AA|11|stored"), HasSubstr("|Hôpital|")));
+  EXPECT_EQ(charted(clinical::Section::medicines), "Levothyroxine 50 µg");
+}
+
+TEST_F(MllpReceiverTest, AFhirFeedStatesTheCharacterSetOfAttachments) {
+  const std::string file = to_base64(as_bytes(message("ADT^A08", "AL1|1|DA|^\xab\x43\xc5\xf0\xaf\xc0")));
+  const IntakeEntry entry{
+      R"({"resourceType":"DocumentReference","id":"d","status":"current","subject":{"identifier":{"system":"H1","value":"7"}},
+                              "content":[{"attachment":{"contentType":"text/plain","data":")" +
+      file + R"("}}]})"};
+  EXPECT_THAT(Intake(node).take({"ehr"}, {&entry, 1}).at(0).why, HasSubstr("--charset"));
+  const IntakeOutcome stated = Intake(node).take({.name = "ehr", .charset = "Big5"}, {&entry, 1}).at(0);
+  EXPECT_EQ(stated.status, IntakeOutcome::Status::written) << stated.why;
+  EXPECT_EQ(charted(clinical::Section::allergies), "青黴素");
+}
+
 TEST_F(MllpReceiverTest, TakesAnOrderAndCountsEachSendersRefusals) {
   EXPECT_EQ(send("ORM^O01", "ORC|NW|901^EHR\rRXO|11289^Warfarin^RXNORM|5||mg"), "AA stored");
   EXPECT_EQ(charted(clinical::Section::medicines), "Warfarin");

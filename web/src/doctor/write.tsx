@@ -5,7 +5,7 @@ import { upload } from "../api.ts";
 import { formatList, formatSize } from "../format.ts";
 import { useProgress } from "../live.ts";
 import { tooLong } from "../parts/form.tsx";
-import { Card, Details, FileField, Form, Icon, Messages, Notice, Progress, TextField, Tick } from "../parts/index.ts";
+import { Card, Details, FileField, Form, Icon, Messages, Notice, Progress, Select, TextField, Tick } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/doctor.ts";
 import { say as sayLater, tell as tellLater } from "../words/doctor_later.ts";
@@ -34,6 +34,8 @@ export interface Chosen {
   error: string;
   add: (files: File[]) => void;
   remove: (file: ChosenFile) => void;
+  charset: string; // of texts that are not UTF-8
+  stateCharset: (charset: string) => void;
 }
 
 // Files that a doctor wants to write into a chart: handed to the program once, and held against the patient before
@@ -44,6 +46,7 @@ function useChosenFiles(patient: string): Chosen {
   const [isBusy, setBusy] = useState(false);
   const [part, setPart] = useState<number>();
   const [error, setError] = useState("");
+  const [charset, setCharset] = useState("");
   const progress = useProgress(isBusy);
 
   const handOver = async (added: readonly File[]): Promise<ChosenFile[]> => {
@@ -58,14 +61,16 @@ function useChosenFiles(patient: string): Chosen {
     setPart(undefined);
     return all;
   };
-  const change = async (work: () => Promise<readonly ChosenFile[]>) => {
+  const change = async (work: () => Promise<readonly ChosenFile[]>, stated = charset) => {
+    setCharset(stated);
     setBusy(true);
     setError("");
     setCheck(undefined);
     try {
       const next = await work();
       setFiles(next);
-      if (next.length > 0) setCheck((await call("check", { ...(await whoIs(patient)), files: next.map((one) => one.id) })).report);
+      const input = { files: next.map((one) => one.id), charset: stated || undefined };
+      if (next.length > 0) setCheck((await call("check", { ...(await whoIs(patient)), ...input })).report);
     } catch (reason) {
       setError((reason as Error).message);
     }
@@ -81,6 +86,8 @@ function useChosenFiles(patient: string): Chosen {
     error,
     add: (added) => void (added.length > 0 && change(async () => [...files, ...(await handOver(added))])),
     remove: (file) => void change(async () => files.filter((one) => one !== file)),
+    charset,
+    stateCharset: (stated) => void change(async () => files, stated),
   };
 }
 
@@ -104,6 +111,7 @@ export function Write({ patient, corrects }: { patient: string; corrects?: strin
       {chosen.isBusy && <Progress text={chosen.progress} part={chosen.part} />}
       {chosen.error && <Notice tone="bad"><Messages of={[chosen.error]} /></Notice>}
       <Files of={chosen} />
+      <Charset of={chosen} />
       {chosen.check && <Checked chosen={chosen} check={chosen.check} patient={patient} corrects={corrects} onWritten={setWritten} />}
     </Card>
   );
@@ -124,6 +132,18 @@ function Files({ of }: { of: Chosen }) {
       ))}
     </ul>
   );
+}
+
+// Asks only once a text was refused for its character set.
+function Charset({ of }: { of: Chosen }) {
+  if (!of.charset && !of.check?.failed.some((one) => one.why.includes("--charset"))) return null;
+  const options = [
+    { value: "", label: "UTF-8" },
+    { value: "windows-1252", label: sayLater("charset_western") },
+    { value: "GB18030", label: sayLater("charset_chinese") },
+    { value: "Big5", label: sayLater("charset_traditional") },
+  ];
+  return <Select label={sayLater("charset")} hint={sayLater("charset_hint")} options={options} value={of.charset} onValue={of.stateCharset} />;
 }
 
 // Says whose the files are.
@@ -213,6 +233,7 @@ function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) 
       files: files.map((one) => one.id),
       "patient-name": name || undefined,
       yes: isSure || undefined,
+      charset: chosen.charset || undefined,
       ...words,
     };
     const { report } = await (corrects ? call("correct", { ...input, record: corrects }) : call("write", input));

@@ -1,4 +1,4 @@
-// Decodes files and attachments: base64, text in any usual encoding, and the text of a web page.
+// Decodes files and attachments: base64, text, and the text of a web page.
 export const isPicture = (type: string) => /^image\/(png|jpeg|gif|webp)$/.test(type);
 
 // Returns nothing if the data is empty or is not base64.
@@ -10,30 +10,34 @@ export function decodeBase64(data: string): Uint8Array<ArrayBuffer> | undefined 
   }
 }
 
+// The parser's document runs no script and loads nothing.
 function withoutMarkup(html: string): string {
-  const entities: Record<string, string> = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'", nbsp: " " };
-  return html
-    .replace(/\s+/g, " ")
-    .replace(/<(style|script|title)\b.*?<\/\1>/gi, "")
-    .replace(/<br[^>]*>|<\/(p|div|li|tr|h\d|table|caption)>/gi, "\n")
-    .replace(/<\/t[dh]>/gi, "  ")
-    .replace(/<[^>]*>/g, "")
-    .replace(/&#x([0-9a-f]{1,6});/gi, (_, code: string) => String.fromCodePoint(Math.min(parseInt(code, 16), 0x10ffff)))
-    .replace(/&#(\d{1,7});/g, (_, code: string) => String.fromCodePoint(Math.min(Number(code), 0x10ffff)))
-    .replace(/&(\w+);/g, (whole, name: string) => entities[name] ?? whole)
-    .replace(/ *\n\s*/g, "\n")
-    .trim();
+  // HTML would take the rest of a page for the content of XHTML's empty <title/>.
+  const page = new DOMParser().parseFromString(html.replace(/\s+/g, " ").replace(/<(style|script|title)\b[^<>]*\/>/gi, ""), "text/html");
+  for (const one of page.querySelectorAll("style, script, title")) one.remove();
+  for (const one of page.querySelectorAll("br, p, div, li, tr, h1, h2, h3, h4, h5, h6, table, caption")) one.after("\n");
+  for (const one of page.querySelectorAll("td, th")) one.after("  ");
+  return (page.body.textContent ?? "").replaceAll("\u00a0", " ").replace(/ *\n\s*/g, "\n").trim();
+}
+
+// The program names the character set in the media type. Returns nothing if the browser does not know that one.
+function decodeText(bytes: Uint8Array<ArrayBuffer>, type: string, isCut = false): string | undefined {
+  try {
+    return new TextDecoder(/charset="?([\w.:-]+)/i.exec(type)?.[1]).decode(bytes, { stream: isCut });
+  } catch {
+    return undefined;
+  }
 }
 
 // Returns the text of a text file or a web page, and "" for any other media type.
 export function textOf(bytes: Uint8Array<ArrayBuffer>, type: string): string {
   if (!/^(text\/|application\/xhtml)/.test(type)) return "";
-  const text = decodeText(bytes);
+  const text = decodeText(bytes, type) ?? "";
   return /html/.test(type) ? withoutMarkup(text) : text;
 }
 
 export interface FileText {
-  text: string;
+  text: string | undefined;
   isWhole: boolean;
 }
 
@@ -54,23 +58,8 @@ async function beginningOf(response: Response, most: number): Promise<{ bytes: U
   return { bytes: new Uint8Array(await new Blob(parts).arrayBuffer()).subarray(0, most), isWhole: size <= most };
 }
 
-// Decodes bytes as what they are: UTF-8, UTF-16 with its mark, or else the Chinese encoding GB18030 or Windows-1252.
-function decodeText(bytes: Uint8Array<ArrayBuffer>): string {
-  const mark = (bytes[0] ?? 0) * 256 + (bytes[1] ?? 0);
-  if (mark === 0xfffe) return new TextDecoder("utf-16le").decode(bytes);
-  if (mark === 0xfeff) return new TextDecoder("utf-16be").decode(bytes);
-  for (const encoding of ["utf-8", "gb18030"]) {
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes, { stream: true }); // it may end within a character
-    } catch {
-      // It is in another one.
-    }
-  }
-  return new TextDecoder("windows-1252").decode(bytes);
-}
-
-// Reads the beginning of a text, whichever encoding it is in.
+// Reads the beginning of a text.
 export async function readText(response: Response, most: number): Promise<FileText> {
   const { bytes, isWhole } = await beginningOf(response, most);
-  return { text: decodeText(bytes), isWhole };
+  return { text: decodeText(bytes, response.headers.get("Content-Type") ?? "", !isWhole), isWhole };
 }

@@ -147,13 +147,16 @@ function Fetched<Value>({ load, show, meanwhile }: FetchedInput<Value>) {
 const mostText = 200_000; // bytes
 
 function TextFile({ what }: { what: string }) {
-  const show = ({ text, isWhole }: FileText) => (
-    <>
-      <pre dir="auto" tabIndex={0}>
-        {text}
-      </pre>
-      {!isWhole && <p class="quiet">{say("only_beginning")}</p>}
-    </>
-  );
+  const show = ({ text, isWhole }: FileText) =>
+    text === undefined ? (
+      <p>{say("not_shown")}</p>
+    ) : (
+      <>
+        <pre dir="auto" tabIndex={0}>
+          {text}
+        </pre>
+        {!isWhole && <p class="quiet">{say("only_beginning")}</p>}
+      </>
+    );
   return <Fetched key={what} load={async () => readText(await content(what), mostText)} show={show} />;
 }

@@ -63,7 +63,9 @@ export const wallet: Program = {
   },
   async file(what) {
     const { report, content = "" } = await ask<FileReport>("content", what);
-    return new File([content], report.file_name, { type: harmless.exec(report.media_type.toLowerCase())?.[0] ?? "application/octet-stream" });
+    const type = report.media_type.toLowerCase();
+    const charset = /; charset=[\w.:-]+/.exec(type)?.[0] ?? "";
+    return new File([content], report.file_name, { type: harmless.exec(type)?.[0] ?? `application/octet-stream${charset}` });
   },
   async exportAll() {
     await loadFhirDefinitions();
