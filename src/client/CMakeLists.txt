@@ -50,7 +50,7 @@ caduceus_library(patient_client
           patient/chosen_summary.h patient/export_all.h patient/patient_links.h
           patient/error_reports.h
           patient/patient_summary.h patient/patient_sync.h patient/unwitnessed_choices.h
-          patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h
+          patient/record_history.h patient/recovery.h patient/replaced_keys.h patient/wallet.h patient/wallet_backup.h patient/wallet_migrations.h
           patient/emergency_choices.h patient/emergency_setup.h patient/index_medicines.h patient/index_order.h patient/slot_holders.h
   SOURCES patient/access_logs.cpp
           patient/access_report.cpp patient/continuing_access.cpp patient/emergency_index.cpp patient/own_records.cpp patient/patient_biometrics.cpp

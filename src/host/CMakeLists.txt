@@ -108,7 +108,7 @@ caduceus_test(net
 
 caduceus_library(runtime
   HEADERS runtime/channel.h runtime/door_sessions.h runtime/endpoints_file.h runtime/epoch_files.h runtime/fair_share.h
-          runtime/all_cores.h runtime/flow_control.h runtime/member_peers.h runtime/node_clock.h runtime/timed_blobs.h
+          runtime/all_cores.h runtime/flow_control.h runtime/member_peers.h runtime/migrations.h runtime/node_clock.h runtime/timed_blobs.h
           runtime/runtime.h runtime/sealed_tables.h runtime/stored_value.h runtime/system.h runtime/guarded_clock.h
   SOURCES runtime/door_sessions.cpp runtime/epoch_files.cpp runtime/flow_control.cpp runtime/member_peers.cpp runtime/node_clock.cpp runtime/timed_blobs.cpp
           runtime/runtime.cpp runtime/sealed_tables.cpp runtime/stored_value.cpp runtime/system.cpp runtime/guarded_clock.cpp runtime/wall_clock.cpp
@@ -117,7 +117,7 @@ caduceus_library(runtime
 
 caduceus_test(runtime
   SOURCES runtime/door_sessions_test.cpp runtime/epoch_files_test.cpp runtime/flow_control_test.cpp runtime/sealed_tables_test.cpp
-          runtime/system_test.cpp runtime/timed_blobs_test.cpp
+          runtime/migrations_test.cpp runtime/system_test.cpp runtime/timed_blobs_test.cpp
   USES runtime consortium faulty_disk)
 
 caduceus_library(sup_node
@@ -170,7 +170,7 @@ caduceus_library(records
           hospital/consent/record_access.h hospital/consent/record_answers.h
           hospital/emergency/keyslot_changes.h hospital/emergency/lookups.h hospital/emergency/record_backings.h
           hospital/emergency/record_vault.h
-          hospital/lifecycle/orders.h hospital/lifecycle/readmissions.h hospital/lifecycle/standings.h
+          hospital/lifecycle/migrations.h hospital/lifecycle/orders.h hospital/lifecycle/readmissions.h hospital/lifecycle/standings.h
           hospital/restore/checkpoints.h hospital/restore/file_mirror.h hospital/restore/handovers.h hospital/restore/journal_replay.h
           hospital/restore/journal_upkeep.h
           hospital/restore/mirrored_files.h hospital/restore/progress_reporter.h
@@ -192,7 +192,7 @@ caduceus_library(records
           hospital/consent/protocol_3_answers.cpp hospital/consent/record_access.cpp hospital/consent/record_answers.cpp
           hospital/emergency/keyslot_changes.cpp hospital/emergency/lookups.cpp hospital/emergency/record_backings.cpp
           hospital/emergency/record_vault.cpp
-          hospital/lifecycle/orders.cpp hospital/lifecycle/readmissions.cpp hospital/lifecycle/standings.cpp
+          hospital/lifecycle/migrations.cpp hospital/lifecycle/orders.cpp hospital/lifecycle/readmissions.cpp hospital/lifecycle/standings.cpp
           hospital/restore/checkpoints.cpp hospital/restore/file_mirror.cpp hospital/restore/handovers.cpp
           hospital/restore/journal_upkeep.cpp
           hospital/restore/journal_replay.cpp hospital/restore/mirrored_files.cpp hospital/restore/progress_reporter.cpp
@@ -205,7 +205,7 @@ caduceus_test(records CHEAP_ARGON2
           hospital/consent/record_answers_test.cpp hospital/emergency/record_backings_test.cpp hospital/records/record_deliveries_test.cpp
           hospital/consent/catalogues_test.cpp hospital/state/journal_test.cpp hospital/restore/journal_upkeep_test.cpp hospital/request_gate_test.cpp
           hospital/state/callers_test.cpp hospital/records/choices_test.cpp hospital/state/endings_test.cpp hospital/records/renewals_test.cpp
-          hospital/restore/mirrored_files_test.cpp
+          hospital/lifecycle/migrations_test.cpp hospital/restore/mirrored_files_test.cpp
           hospital/records/record_publisher_test.cpp hospital/record_server_test.cpp hospital/records/blob_repair_test.cpp hospital/state/record_store_test.cpp hospital/records/record_streams_test.cpp
           hospital/emergency/lookups_test.cpp hospital/records/pages_test.cpp hospital/records/long_value_mover_test.cpp hospital/state/blob_guard_test.cpp
           hospital/emergency/record_vault_test.cpp hospital/emergency/keyslot_changes_test.cpp hospital/patients/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp

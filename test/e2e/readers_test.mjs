@@ -2,7 +2,7 @@
 // are encrypted. A file that the doctor saved stays.
 //   node readers_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { doctor, share } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
@@ -78,13 +78,8 @@ await runAndReset(net, async () => {
   await net.of('pat-a', 'patient', 'revoke', '--grant', wide);
   assert.deepEqual([(await chart()).records, copies()], [[], []]);
 
-  // Earlier releases left plain copies, and no marker.
   const last = await grantOf(kept);
   await fetchTo(last, doctor, 'received', 'old');
-  writeFileSync(copies()[0], 'allergic to penicillin');
-  rmSync(net.path(doctor, 'copies-encrypted'));
-  await net.of(doctor, 'doctor', 'sync');
-  assert.doesNotMatch(readFileSync(copies()[0], 'latin1'), /penicillin/);
   assert.equal((await fetchTo(last, doctor, 'received', 'old')).kept, true);
 
   await employment('revoke');

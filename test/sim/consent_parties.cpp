@@ -550,7 +550,7 @@ void Parties::restore_reader(Id reader) {
   agents_.at(reader) = copy_of(*agents_.at(reader), roles::doctor_table::all);
   Step step(*agents_.at(reader));
   step.put(roles::restore_time, Byte{0}, now());
-  roles::rebuild_catalogue(step, people().reader(reader), now(), rng_);
+  roles::rebuild_catalogue(step, people().reader(reader));
 }
 
 Checked<roles::CataloguePage> Parties::answer(Id reader, const agent::Right& right, const roles::CatalogueQuery& query) {

@@ -11,6 +11,7 @@
 #include "client/hospital/record_recovery.h"
 #include "client/hospital/seat_changes.h"
 #include "client/hospital/trusted_state.h"
+#include "host/hospital/lifecycle/migrations.h"
 #include "host/runtime/sealed_tables.h"
 
 namespace caduceus {
@@ -149,6 +150,7 @@ Result<Report> recover_from_backup(const RecoverRecordsOptions& options, Desk& d
   }
   TRY_VOID(unpack_backup(backup, scratch));
   TRY(const auto records, JournalledStore::open(HospitalFolder(scratch).records()));
+  TRY_VOID(check_hospital_format(backup.folder.string(), *records, backup.member.table_key()));
   std::optional<Time> proven_at = heads ? std::optional(backup.manifest.time) : std::nullopt;
   TRY(const auto place, options.journal.resolve(std::nullopt));
   std::unique_ptr<store::BlobStore> destination;
@@ -158,6 +160,7 @@ Result<Report> recover_from_backup(const RecoverRecordsOptions& options, Desk& d
     if (proven_at) proven_at = std::max(*proven_at, replayed);
     if (replayed == Time(0)) desk.tell(desk.say(Failure("The journal has no trusted entries that continue this backup.")));
   }
+  TRY_VOID(migrate_hospital_store(backup.folder.string(), *records, backup.member.table_key()));
   SystemRandom random;
   TRY(const BlobService service, options.blobs.service(desk.language()));
   TRY(const auto blobs, open_blobs(service, backup.folder / "blobs", store::BlobAccess::read_only));

@@ -15,6 +15,7 @@
 #include "core/roles/hospital/records/hospital_publishing.h"
 #include "core/roles/hospital/restore/progress.h"
 #include "host/hospital/chain_revival.h"
+#include "host/hospital/lifecycle/migrations.h"
 #include "host/hospital/restore/mirrored_files.h"
 #include "host/runtime/epoch_files.h"
 #include "host/runtime/system.h"
@@ -85,10 +86,12 @@ class HospitalRestore {
     TRY(HospitalConfig config, folder_.config(options_.spoken()));
     TRY(config.journal, options_.journal.resolve(config.journal));
     TRY(const auto records, JournalledStore::open(folder_.records()));
+    TRY_VOID(check_hospital_format(backup_.folder.string(), *records, backup_.member.table_key()));
     TRY(ChainRevival chains, open_chains(genesis));
     replay.on_attachment = std::bind_front(&ChainRevival::apply, &chains);
     TRY(const RestoredRecords restored, restore_records(backup_, folder_, config, *records, replay));
     if (!restored.damage.empty() && !options_.is_without_damaged) return options_.fail(Phrase::go_on_without_bodies, {restored.damage});
+    TRY_VOID(migrate_hospital_store(backup_.folder.string(), *records, backup_.member.table_key()));
 
     SystemRandom random;
     SealedTables tables(*records, RecordContext::tables_column, backup_.member.table_key(), random);

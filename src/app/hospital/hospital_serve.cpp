@@ -38,6 +38,7 @@
 #include "host/hospital/chain_mirror.h"
 #include "host/hospital/hospital_node.h"
 #include "host/hospital/journal_barrier.h"
+#include "host/hospital/lifecycle/migrations.h"
 #include "host/hospital/record_server.h"
 #include "host/hospital/state/blob_guard.h"
 #include "host/runtime/epoch_files.h"
@@ -367,6 +368,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   TRY(const std::shared_ptr<store::Store> sup_store, store::open_rocks_store(folder.sup().store(), SupStore::columns));
   TRY(const std::shared_ptr<store::Store> med_store, store::open_rocks_store(folder.med().store(), MedStore::columns));
   TRY(const auto record_store, JournalledStore::open(folder.records()));
+  TRY_VOID(migrate_hospital_store(folder.records().string(), *record_store, secrets.table_key()));
   const Explorer::Source public_data{genesis,    self.name.value,   *sup_store,
                                      *med_store, options.directory, public_profiles(network, self, secrets.credentials())};
   TRY(const auto door, PublicDoor::open(options.door, proxies, public_data, network, self, secrets.credentials(), options));

@@ -9,6 +9,7 @@
 #include "client/hospital/lost_periods.h"
 #include "client/operation/report.h"
 #include "core/roles/hospital/records/hospital_publishing.h"
+#include "host/hospital/lifecycle/migrations.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
@@ -34,6 +35,7 @@ Result<void> report_loss(const ReportLossOptions& options) {
   TRY(const MemberSecrets member, options.open_member(Phrase::hospitals_passphrase));
   const auto records = JournalledStore::open(folder.records());
   if (!records) return failure("stop the node before you report a loss: {0}", {records.error()});
+  TRY_VOID(migrate_hospital_store(folder.records().string(), **records, member.table_key()));
   SystemRandom random;
   SealedTables tables(**records, RecordContext::tables_column, member.table_key(), random);
   roles::WriteSet step(tables);

@@ -10,6 +10,7 @@
 #include "core/clinical/dates.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/restore/repeated_erasures.h"
+#include "host/hospital/lifecycle/migrations.h"
 #include "host/hospital/restore/mirrored_files.h"
 #include "host/hospital/state/journalled_store.h"
 #include "host/runtime/epoch_files.h"
@@ -90,8 +91,10 @@ struct RejectErasuresOptions : MemberOptions {
 
 Result<void> keep_erasure_cutoff(const RejectErasuresOptions& options, const MemberSecrets& member, Time cutoff) {
   SystemRandom random;
-  const auto records = JournalledStore::open(HospitalFolder(options.directory).records());
+  const std::filesystem::path place = HospitalFolder(options.directory).records();
+  const auto records = JournalledStore::open(place);
   if (!records) return failure("{0}: {1}", {options.say(Phrase::erasures_too_late), records.error()});
+  TRY_VOID(migrate_hospital_store(place.string(), **records, member.table_key()));
   SealedTables tables(**records, RecordContext::tables_column, member.table_key(), random);
   roles::WriteSet step(tables);
   if (!roles::position_in_journal(step).is_restored) return options.fail(Phrase::erasures_too_late);

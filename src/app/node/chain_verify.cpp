@@ -8,6 +8,7 @@
 #include "app/terminal.h"
 #include "client/network/node_peers.h"
 #include "host/runtime/epoch_files.h"
+#include "host/runtime/migrations.h"
 #include "host/store/rocks_store.h"
 
 namespace caduceus {
@@ -149,6 +150,7 @@ class Verification {
     TRY(const auto self, load_member(options_.directory / "member"));
     TRY(const CommitteeChain committees, verified_epochs());
     TRY(const auto store, store::open_rocks_store(folder.store(), SupStore::columns));
+    TRY_VOID(migrate_chain("SUP", *store, SupStore::migrations));
     return check_store<SupChecked>("stored-sup", SupReplay::columns, [&](store::Store& work) {
       return check_sup(*store, work, genesis_, committees, self.identity, options_.threads, progress_of(options_, "SUP"));
     });
@@ -163,6 +165,7 @@ class Verification {
     MedTerms terms = MedTerms::of(genesis_);
     TRY(terms.committees, verified_epochs());
     TRY(const auto store, store::open_rocks_store(folder.store(), MedStore::columns));
+    TRY_VOID(migrate_chain("MED", *store, MedStore::migrations));
     return check_store<MedChecked>("stored-med", MedStore::columns, [&](store::Store& work) {
       return check_med(*store, work, terms, anchor, options_.threads, progress_of(options_, "MED"));
     });

@@ -3,6 +3,7 @@
 #include "client/words/refusals.h"
 #include "core/crypto/aead.h"
 #include "core/crypto/keystore.h"
+#include "host/runtime/migrations.h"
 #include "host/runtime/sealed_tables.h"
 #include "host/store/public_file.h"
 
@@ -50,7 +51,7 @@ struct Backup {
   ~Backup() {
     for (BackupEntry& entry : entries.items) wipe(entry.value.value.data(), entry.value.value.size());
     if (!copies.value) return;
-    // Copies of earlier releases are not encrypted until the first sync.
+    // Copies of earlier releases are not encrypted.
     for (BackupCopy& copy : copies.value->items) wipe(copy.bytes.value.data(), copy.bytes.value.size());
   }
 };
@@ -68,7 +69,7 @@ Bytes seal_backup(const Backup& backup, const SecretBytes& passphrase, const Arg
 }
 
 // Errors: wallet_backup, of what is no backup at all or another kind of member's; keystore_…, sealed_invalid, stream_….
-Checked<Backup> open_backup(const BackupContents& contents, ByteView file, const SecretBytes& passphrase) {
+Checked<Backup> decrypt_backup(const BackupContents& contents, ByteView file, const SecretBytes& passphrase) {
   Reader reader(file);
   KeyBlob locked;
   if (!read(reader, locked)) return reject(Reject::wallet_backup);
@@ -76,22 +77,41 @@ Checked<Backup> open_backup(const BackupContents& contents, ByteView file, const
   TRY(const SecretKey key, decode<SecretKey>(opened.expose()));
   TRY(const SecretBytes content, open_stream(key, locked.value, file.last(reader.left())));
   TRY(Backup backup, decode<Backup>(content.expose()));
+  if (backup.kind.value != contents.kind) return reject(Reject::wallet_backup);
+  return backup;
+}
+
+bool has_valid_contents(const Backup& backup, const BackupContents& contents) {
   const auto is_file = [&](const BackupFile& one) {
     return std::ranges::find(contents.files, std::string_view(one.name.value)) != contents.files.end();
   };
   const auto is_entry = [&](const BackupEntry& one) {
     return roles::is_valid_row(contents.tables, one.table, one.key.value, one.value.value);
   };
-  const bool is_whole = backup.kind.value == contents.kind && std::ranges::all_of(backup.files.items, is_file) &&
-                        std::ranges::all_of(backup.entries.items, is_entry);
+  const bool is_whole = std::ranges::all_of(backup.files.items, is_file) && std::ranges::all_of(backup.entries.items, is_entry);
   const auto& copies = backup.copies.value;
   const bool copies_fit = !copies || (!contents.copies_folder.empty() && std::ranges::all_of(copies->items, &BackupCopy::has_plain_name));
-  if (!is_whole || !copies_fit) return reject(Reject::wallet_backup);
-  return backup;
+  return is_whole && copies_fit;
 }
 
 tl::unexpected<Failure> refused(Language language, const std::string& what, Reject reason) {
   return failure(say(language, Phrase::refused_in_words, {what, in_words(language, reason)}));
+}
+
+// `what` begins the message of a refusal.
+Result<Backup> open_backup(const BackupContents& contents, ByteView file, const SecretBytes& passphrase, const std::string& what,
+                           Language language) {
+  auto backup = decrypt_backup(contents, file, passphrase);
+  if (!backup) return refused(language, what, backup.error());
+  // The format comes first, because the rows of a later one would pass for damage.
+  const auto row = std::ranges::find(backup->entries.items, roles::store_format.id, &BackupEntry::table);
+  if (row != backup->entries.items.end()) {
+    const auto format = decode<roles::StoreFormat>(row->value.value).value_or(roles::StoreFormat{});
+    if (const auto known = check_format(say(language, Phrase::the_backup), format, contents.format); !known)
+      return failure(in_words(language, known.error()));
+  }
+  if (!has_valid_contents(*backup, contents)) return refused(language, what, Reject::wallet_backup);
+  return *std::move(backup);
 }
 
 Result<MemberSecrets> member_of(const Backup& backup, const Passphrase& passphrase, Language language) {
@@ -230,10 +250,10 @@ Result<BackedUp> restore_backup(const BackupContents& contents, const std::files
   const MemberFolder to(folder);
   if (std::filesystem::exists(to.keystore())) return failure(say(language, Phrase::enrolled_there, {folder.string()}));
   TRY(const SecretBytes file, read_whole(from, most_backup));
-  auto backup = open_backup(contents, file.expose(), passphrase);
-  if (!backup) return refused(language, say(language, Phrase::not_restored, {from.string()}), backup.error());
-  TRY_VOID(restore(contents, *backup, passphrase, folder, language, adapt));
-  return BackedUp{backup->entries.items.size(), file.size()};
+  TRY(const Backup backup,
+      open_backup(contents, file.expose(), passphrase, say(language, Phrase::not_restored, {from.string()}), language));
+  TRY_VOID(restore(contents, backup, passphrase, folder, language, adapt));
+  return BackedUp{backup.entries.items.size(), file.size()};
 }
 
 Result<Bytes> pack_backup(const BackupSource& source, const KeystoreContent& content_of, const SecretKey& key, Rng& rng) {
@@ -250,19 +270,17 @@ Result<Bytes> pack_backup(const BackupSource& source, const KeystoreContent& con
 Result<BackedUp> unpack_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase, const Passphrase& own,
                                const std::filesystem::path& folder, Language language, const AfterRestore& adapt) {
   if (std::filesystem::exists(MemberFolder(folder).keystore())) return failure(say(language, Phrase::enrolled_there, {folder.string()}));
-  auto backup = open_backup(contents, packed, passphrase);
-  if (!backup) return refused(language, say(language, Phrase::the_backup), backup.error());
+  TRY(Backup backup, open_backup(contents, packed, passphrase, say(language, Phrase::the_backup), language));
   SystemRandom random;
-  TRY_VOID(seal_keystores_anew(*backup, passphrase, own, random, language));
-  TRY_VOID(restore(contents, *backup, own, folder, language, adapt));
-  return BackedUp{backup->entries.items.size(), packed.size()};
+  TRY_VOID(seal_keystores_anew(backup, passphrase, own, random, language));
+  TRY_VOID(restore(contents, backup, own, folder, language, adapt));
+  return BackedUp{backup.entries.items.size(), packed.size()};
 }
 
 Result<void> take_over_backup(const BackupContents& contents, ByteView packed, const SecretBytes& passphrase, roles::WriteSet& step,
                               Language language) {
-  const auto backup = open_backup(contents, packed, passphrase);
-  if (!backup) return refused(language, say(language, Phrase::the_backup), backup.error());
-  for (const BackupEntry& entry : backup->entries.items) put(step, entry);
+  TRY(const Backup backup, open_backup(contents, packed, passphrase, say(language, Phrase::the_backup), language));
+  for (const BackupEntry& entry : backup.entries.items) put(step, entry);
   return {};
 }
 

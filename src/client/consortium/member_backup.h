@@ -22,6 +22,7 @@ struct BackupContents {
   std::span<const std::string_view> files;  // of the folder; the last one makes the folder a member's
   std::span<const roles::RowFormat> tables;
   std::string_view copies_folder{};  // in the member's folder; empty if backups have no copies of records
+  std::size_t format = 0;  // the highest one that this program reads
 };
 
 // A member's tables, the folder they lie in, and what of them must be in every backup: hashes of the agreements that
@@ -49,7 +50,8 @@ struct BackedUp {
 // Changes the restored tables before the folder is in use. The folder has all its files but the last one.
 using AfterRestore = std::function<Result<void>(const std::filesystem::path& folder, roles::WriteSet& step)>;
 // Restores a member into a folder in which nobody has enrolled. After a crash the same call goes on. Errors: another
-// passphrase; no backup of this kind, a changed one, or one with an entry that the member's tables cannot have.
+// passphrase; no backup of this kind, a changed one, one of a later format, or one with an entry that the member's tables
+// cannot have. The tables keep the backup's format, and are migrated when the folder is opened.
 [[nodiscard]] Result<BackedUp> restore_backup(const BackupContents& contents, const std::filesystem::path& from,
                                               const SecretBytes& passphrase, const std::filesystem::path& folder, Language language,
                                               const AfterRestore& adapt = {});

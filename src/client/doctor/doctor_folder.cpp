@@ -1,11 +1,13 @@
 // Makes a doctor's folder from an invitation or a backup, and makes that backup (`doctor backup`): says which tables and
-// files it has, and what a restored folder waits for.
+// files it has, how those of earlier releases are migrated, and what a restored folder waits for.
 #include "client/doctor/doctor_folder.h"
 
 #include <set>
 
 #include "client/doctor/doctor_operations.h"
+#include "client/doctor/doctor_session.h"
 #include "client/doctor/readable_records.h"
+#include "client/doctor/stored_copies.h"
 #include "client/network/chain_reader.h"
 #include "core/roles/doctor/catalogue_grants.h"
 #include "core/roles/doctor/doctor_cases.h"
@@ -16,7 +18,9 @@
 #include "core/roles/doctor/doctor_rights.h"
 #include "core/roles/doctor/name_history.h"
 #include "core/roles/doctor/older_tables.h"
+#include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/patient_names.h"
+#include "host/runtime/migrations.h"
 #include "host/runtime/system.h"
 #include "host/store/public_file.h"
 
@@ -39,13 +43,31 @@ Result<SignedLicence> take_licence(const StartInvitation& invitation, const std:
   return licence;
 }
 
+// The stores of releases 0.3.0 and 0.4.0 have format 0, too, but have their catalogue.
+Result<Bytes> make_first_catalogue(roles::WriteSet& step, const Bytes& /*from*/, DoctorSession& session) {
+  if (roles::has_record_catalogue(step)) return Bytes();
+  roles::expire_cases(step, session.now());
+  index_by_patient(step, written_folder(session), session.random());  // Without it, each grant would scan all accesses.
+  roles::migrate_older_tables(step, session.self(), session.now(), session.random());
+  return Bytes();
+}
+
+// It needs no cursor, because each file is replaced whole, and shows whether it is encrypted.
+Result<Bytes> encrypt_older_copies(roles::WriteSet& /*step*/, const Bytes& /*from*/, DoctorSession& session) {
+  TRY_VOID(encrypt_plain_copies(session));
+  return Bytes();
+}
+
+// Only append to this list: a position in it is a format number on disk.
+constexpr TableMigrations<DoctorSession&> doctor_migrations{make_first_catalogue, encrypt_older_copies};
+
 #define CADUCEUS_DOCTOR_FORMAT(id, name, retention) CADUCEUS_BACKUP_FORMAT(retention, roles::name)
 constexpr std::array kept_tables{CADUCEUS_DOCTOR_TABLES(CADUCEUS_DOCTOR_FORMAT)};
 // The last one makes the folder a doctor's.
 constexpr std::array<std::string_view, 6> file_names{"member", "genesis", "network.json", "light.json", "licence", "member.keystore"};
 
 // Backups have the copies of what the doctor wrote. A fetched copy must end with the right to it.
-constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, kept_tables, "received/written"};
+constexpr BackupContents doctors_contents{"caduceus doctor 1", file_names, kept_tables, "received/written", doctor_migrations.size()};
 
 struct DoctorBackup {
   std::string backup;
@@ -98,6 +120,20 @@ Result<void> mark_as_restored(const std::filesystem::path& folder, const SignedL
   return {};
 }
 
+// Does to a portal doctor's tables what restore_doctor() does, and deletes the note. Without a note it does nothing.
+Result<void> finish_portal_restore(const std::filesystem::path& folder, const SignedLicence& licence, TableFolder& tables) {
+  const std::filesystem::path note = folder / portal_restore_note;
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(note, ignored)) return {};
+  TRY(const Time restored, load<Time>(note, "the note of a restore"));
+  roles::WriteSet step(tables);
+  TRY_VOID(mark_as_restored(folder, licence, restored, step));
+  step.put(roles::restore_time, roles::restored_by_hospital, restored);
+  TRY_VOID(tables.write(step));
+  std::filesystem::remove(note, ignored);
+  return sync_folder(folder);
+}
+
 }  // namespace
 
 Result<Reported<StartOutput>> start_doctor(const StartInvitation& invitation, const std::filesystem::path& folder, SecretBytes passphrase,
@@ -148,17 +184,12 @@ Result<RestoredDoctor> restore_doctor(const std::filesystem::path& from, const S
   return RestoredDoctor{done.entries, std::move(warnings)};
 }
 
-Result<void> finish_portal_restore(const std::filesystem::path& folder, const SignedLicence& licence, TableFolder& tables) {
-  const std::filesystem::path note = folder / portal_restore_note;
-  std::error_code ignored;
-  if (!std::filesystem::is_regular_file(note, ignored)) return {};
-  TRY(const Time restored, load<Time>(note, "the note of a restore"));
-  roles::WriteSet step(tables);
-  TRY_VOID(mark_as_restored(folder, licence, restored, step));
-  step.put(roles::restore_time, roles::restored_by_hospital, restored);
-  TRY_VOID(tables.write(step));
-  std::filesystem::remove(note, ignored);
-  return sync_folder(folder);
+Result<void> prepare_doctor_tables(DoctorSession& session, TableFolder& tables) {
+  const std::string name = session.folder().string();
+  TRY_VOID(check_format(name, format_of(tables), doctor_migrations.size()));
+  // Migrations have to know that the tables were restored.
+  TRY_VOID(finish_portal_restore(session.folder(), session.self().licence, tables));
+  return migrate_tables(name, tables, doctor_migrations, session, [&](const roles::WriteSet& step) { return tables.write(step); });
 }
 
 void add_doctor_backup(std::vector<Operation<DoctorSession>>& table) {

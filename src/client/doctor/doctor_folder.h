@@ -10,6 +10,8 @@
 
 namespace caduceus {
 
+class DoctorSession;
+
 // Enrols him, opens his account, and takes over the licence that his hospital gave with the invitation. Wherever it
 // stops, the same call goes on. Errors: as join(); a licence that is not the hospital's, or not in force.
 [[nodiscard]] Result<Reported<StartOutput>> start_doctor(const StartInvitation& invitation, const std::filesystem::path& folder,
@@ -33,7 +35,9 @@ struct RestoredDoctor {
 
 // A hospital's restore cannot open a portal doctor's tables, and leaves its Time in this file instead.
 inline constexpr const char* portal_restore_note = "restored";
-// Does to such tables what restore_doctor() does, and deletes the note. Without a note it does nothing.
-[[nodiscard]] Result<void> finish_portal_restore(const std::filesystem::path& folder, const SignedLicence& licence, TableFolder& tables);
+
+// Finishes such a restore, and runs the migrations that the session's newly opened tables have not been through.
+// Failure: the tables have a later format than this program reads; the disk fails.
+[[nodiscard]] Result<void> prepare_doctor_tables(DoctorSession& session, TableFolder& tables);
 
 }  // namespace caduceus

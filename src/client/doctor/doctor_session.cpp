@@ -74,14 +74,15 @@ Result<void> DoctorSession::check_may_sign() const {
 Result<void> DoctorSession::enter() {
   if (tables_) return {};
   TRY(auto opened, said(TableFolder::open(folder_, chains_.member().table_key(), random_)));
-  TRY_VOID(finish_portal_restore(folder_, self().licence, *opened));
+  TRY_VOID(said(prepare_doctor_tables(*this, *opened)));
   tables_ = std::move(opened);
   charts.expire(now());
   roles::WriteSet old = step();
   roles::expire_fetches(old, now());
   roles::expire_cases(old, now());
+  // A restored store has neither of these caches.
   if (!roles::has_patient_index(old)) index_by_patient(old, written_folder(*this), random_);
-  roles::rebuild_catalogue(old, self(), now(), random_);
+  if (!roles::has_record_catalogue(old)) roles::rebuild_catalogue(old, self());
   if (old.writes().empty()) return {};
   return write(old);
 }

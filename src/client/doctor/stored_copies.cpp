@@ -95,8 +95,6 @@ Result<Reading> fetch_from(DoctorSession& session, const roles::agent::Supplier&
 
 bool is_final_copy(const roles::agent::Copy& copy) { return copy.file.is_final(); }
 
-std::filesystem::path encryption_marker(const DoctorSession& session) { return session.folder() / "copies-encrypted"; }
-
 }  // namespace
 
 FetchedCopies fetch_copies(DoctorSession& session, std::span<const ReadableRecord> records) {
@@ -149,9 +147,7 @@ Result<void> verify_copies(DoctorSession& session, const roles::agent::RightKey&
 
 bool is_tidying_due(const DoctorSession& session) {
   constexpr std::uint64_t a_day = 86'400'000;  // ms
-  std::error_code error;
-  return distance(roles::agent::progress_of(session.step()).pruned, session.now()) > a_day ||
-         !std::filesystem::exists(encryption_marker(session), error);
+  return distance(roles::agent::progress_of(session.step()).pruned, session.now()) > a_day;
 }
 
 Result<void> remove_erased_written(const DoctorSession& session, const roles::agent::RightKey& where) {
@@ -169,27 +165,24 @@ Result<void> tidy_copies(DoctorSession& session) {
   ReaderTerms terms = ReaderTerms::of(session, everybody);
   terms.licensed_until = Time(UINT64_MAX);  // a licence that is renewed late loses nothing
   roles::WriteSet step = session.step();
-  std::set<std::filesystem::path> covered = files_of(records_under_rights(step, terms));
-  // The doctor's own copies are gone through once, for the plain ones of earlier releases.
-  const std::filesystem::path marker = encryption_marker(session);
-  std::error_code error;
-  const bool is_first = !std::filesystem::exists(marker, error);
-  if (is_first) {
-    // They stay for a reinstatement.
-    for (const auto& [id, file] : written_copies(terms.written)) {
-      if (decode<TransactionHash>(from_hex(id).value_or(Bytes()))) covered.insert(std::filesystem::canonical(file, error));
-    }
+  const std::set<std::filesystem::path> covered = files_of(records_under_rights(step, terms));
+  for (const std::filesystem::path& file : copies_on_disk(session, false)) {
+    if (!covered.contains(file)) TRY_VOID(remove_copy(file));
   }
-  for (const std::filesystem::path& file : copies_on_disk(session, is_first)) {
-    if (!covered.contains(file)) {
+  roles::agent::prune(step, terms.now);
+  return step.writes().empty() ? Result<void>() : session.write(step);
+}
+
+Result<void> encrypt_plain_copies(const DoctorSession& session) {
+  for (const std::filesystem::path& file : copies_on_disk(session, true)) {
+    if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored)) continue;
+    if (file.extension() == ".part") {  // A crash has left it, and it may be plain.
       TRY_VOID(remove_copy(file));
     } else if (const CopyReader copy(file, &session.copies_key()); !copy.is_encrypted() && copy.size() <= longest_copy_shown) {
       TRY_VOID(encrypt_copy(file, file, session.copies_key()));
     }
   }
-  roles::agent::prune(step, terms.now);
-  if (!step.writes().empty()) TRY_VOID(session.write(step));
-  return is_first ? write_durably(marker, {}, IfExists::replace) : Result<void>();
+  return remove_copy(session.folder() / "copies-encrypted");  // Releases 0.3.0 and 0.4.0 marked this work with that file.
 }
 
 }  // namespace caduceus

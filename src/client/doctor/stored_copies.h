@@ -19,9 +19,11 @@ struct FetchedCopies {
 
 // Says whether tidy_copies() has not run for a day. A crash may have left a file that no row names.
 [[nodiscard]] bool is_tidying_due(const DoctorSession& session);
-// Deletes the copies that no right covers, and encrypts the plain ones of earlier releases.
+// Deletes the copies that no right covers.
 // REQUIRES: SUP has just shown that the clock is not ahead.
 [[nodiscard]] Result<void> tidy_copies(DoctorSession& session);
+// Encrypts the copies that earlier releases left plain. It reads no tables. After an interruption, call it again.
+[[nodiscard]] Result<void> encrypt_plain_copies(const DoctorSession& session);
 // Deletes the copies of the doctor's own records for that patient which their hospital has erased.
 [[nodiscard]] Result<void> remove_erased_written(const DoctorSession& session, const roles::agent::RightKey& where);
 

@@ -9,6 +9,7 @@ namespace {
 
 // An audit without these tables starts at the first entry.
 #define CADUCEUS_AUDITOR_TABLES(X) \
+  X(0, store_format, cache)        \
   X(218, audit_progress, cache)    \
   X(219, audited_hashes, cache)    \
   X(220, audited_heads, cache)     \

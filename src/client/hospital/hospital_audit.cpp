@@ -10,6 +10,7 @@
 #include "client/hospital/staff_logging.h"
 #include "client/words/refusals.h"
 #include "core/roles/lookup.h"
+#include "host/runtime/migrations.h"
 #include "host/runtime/sealed_tables.h"
 #include "host/runtime/system.h"
 
@@ -157,9 +158,13 @@ Result<void> audit_staff_log(Desk& desk, TableFolder& kept, bool from_start, Rep
   return {};
 }
 
+constexpr TableMigrations<Time> auditor_migrations{};
+
 Result<Reported<LogCheck>> audit(Desk& desk, const AuditInput& input) {
   SystemRandom random;
-  TRY(const auto kept, TableFolder::open(desk.folder().path() / "audit", desk.member().table_key(), random, std::chrono::minutes(1)));
+  const std::filesystem::path place = desk.folder().path() / "audit";
+  TRY(const auto kept, TableFolder::open(place, desk.member().table_key(), random, std::chrono::minutes(1)));
+  TRY_VOID(migrate_tables(place.string(), *kept, auditor_migrations, wall_clock(), std::bind_front(&TableFolder::write, kept.get())));
   TRY(const AuditResult result, audit_log(desk, *kept, input.is_all));
   const AuditProgress& audited = result.progress;
   TRY(const std::vector<LostPeriod> periods, lost_periods(desk.folder().path()));

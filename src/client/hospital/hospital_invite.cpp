@@ -18,6 +18,7 @@
 #include "core/roles/newcomer.h"
 #include "core/roles/profession.h"
 #include "core/roles/record_origin.h"
+#include "host/hospital/lifecycle/migrations.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
 
@@ -102,6 +103,7 @@ Result<void> step_without_node(const HospitalFolder& folder, const MemberSecrets
                                const std::function<Checked<void>(roles::WriteSet&)>& change) {
   const auto store = JournalledStore::open(folder.records());
   if (!store) return tl::unexpected(silence);
+  TRY_VOID(migrate_hospital_store(folder.records().string(), **store, hospital.table_key()));
   SystemRandom random;
   SealedTables tables(**store, RecordContext::tables_column, hospital.table_key(), random);
   roles::WriteSet step(tables);

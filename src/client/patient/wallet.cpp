@@ -6,6 +6,7 @@
 
 #include "client/operation/operation.h"
 #include "client/patient/emergency_index.h"
+#include "client/patient/wallet_migrations.h"
 #include "client/words/refusals.h"
 #include "core/med/emr_index.h"
 #include "core/roles/desk_notice.h"
@@ -92,7 +93,10 @@ Result<std::unique_ptr<Wallet>> Wallet::open(const std::filesystem::path& folder
 
 Result<void> Wallet::enter() {
   if (tables_) return {};
-  TRY(tables_, said(TableFolder::open(folder_, chains_.member().table_key(), random_)));
+  TRY(auto opened, said(TableFolder::open(folder_, chains_.member().table_key(), random_)));
+  const auto write = [&](const roles::WriteSet& step) { return opened->write(step); };
+  TRY_VOID(said(migrate_tables(folder_.string(), *opened, wallet_migrations, wall_clock(), write)));
+  tables_ = std::move(opened);
   return {};
 }
 

@@ -1,6 +1,7 @@
 #include "client/patient/wallet_backup.h"
 
 #include "client/patient/patient_operations.h"
+#include "client/patient/wallet_migrations.h"
 #include "core/roles/patient/author_reads.h"
 #include "core/roles/patient/card_details.h"
 #include "core/roles/patient/consents.h"
@@ -22,6 +23,11 @@
 #include "core/roles/patient/retired_vaults.h"
 
 namespace caduceus {
+
+namespace roles::patient {
+using roles::store_format;  // The list of a wallet's tables looks for it here.
+}
+
 namespace {
 
 namespace pat = roles::patient;
@@ -41,7 +47,7 @@ BackupSource source_of(const Wallet& wallet) {
 
 }  // namespace
 
-constexpr BackupContents wallet_contents{"caduceus wallet 1", file_names, wallet_tables};
+constexpr BackupContents wallet_contents{"caduceus wallet 1", file_names, wallet_tables, {}, wallet_migrations.size()};
 
 bool is_wallet_entry(TableId table, ByteView key, ByteView value) { return roles::is_valid_row(wallet_tables, table, key, value); }
 

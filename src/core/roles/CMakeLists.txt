@@ -4,7 +4,7 @@ caduceus_library(roles
           hospital_base_tables.h hospital_condition.h index_entries.h letter.h logged_entry.h long_value.h lookup.h lost_period.h mailbox.h
           newcomer.h outbox.h patient_document.h patient_name.h patient_standing.h profession.h record_hold.h record_numbers.h
           record_origin.h record_status.h replica.h representation.h row_format.h scan_codes.h sealed_backup.h staff_actor.h
-          table_declaration.h tables.h vault_slots.h
+          store_format.h table_declaration.h tables.h vault_slots.h
           messages/audit.h messages/consent.h messages/emergency.h messages/envelopes.h messages/lifecycle.h messages/mail.h
           messages/members.h messages/patients.h messages/records.h messages/request_list.h messages/restore.h messages/state.h
   SOURCES access_log.cpp author_request.cpp catalogue_request.cpp desk_code.cpp directory.cpp directory_excerpt.cpp emergency_right.cpp

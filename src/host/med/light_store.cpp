@@ -13,6 +13,7 @@ constexpr std::string_view net_key = "net", anchor_key = "anchor";
 }  // namespace
 
 Result<LightStore> LightStore::open(store::Store& store, const NetworkId& net, const MblockHeader& genesis) {
+  TRY_VOID(migrate_chain("caduceus light", store, migrations));
   LightStore opened(store);
   TRY_VOID(opened.read(net, genesis));
   return opened;

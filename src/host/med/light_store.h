@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/med/light_client.h"
+#include "host/runtime/migrations.h"
 #include "host/store/store.h"
 
 namespace caduceus {
@@ -11,6 +12,7 @@ class LightStore {
  public:
   // Lists the store's columns, in their order.
   static constexpr std::array<std::string_view, 2> columns{"meta", "headers"};
+  static constexpr ChainMigrations migrations{};
   struct Columns {
     static constexpr store::Column meta{0}, headers{1};
   };

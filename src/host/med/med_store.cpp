@@ -37,6 +37,7 @@ void MedStore::for_each_record(const MblockHash& block, const MedBody& body,
 }
 
 Result<std::unique_ptr<MedStore>> MedStore::open(store::Store& store, const NetworkId& net, const MblockHeader& genesis) {
+  TRY_VOID(migrate_chain("MED", store, migrations));
   std::unique_ptr<MedStore> opened(new MedStore(store));
   TRY_VOID(opened->read(net, genesis));
   return opened;

@@ -7,6 +7,7 @@
 
 #include "core/med/anchored_client.h"
 #include "core/med/node.h"
+#include "host/runtime/migrations.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -16,6 +17,7 @@ class MedStore final : public med::Archive {
   // Lists the store's columns, in their order.
   static constexpr std::array<std::string_view, 9> columns{"meta",  "headers", "bodies",  "final",  "open",
                                                            "state", "records", "anchors", "sblocks"};
+  static constexpr ChainMigrations migrations{};
   struct Columns {
     static constexpr store::Column meta{0}, headers{1}, bodies{2}, final_chain{3}, open_blocks{4}, state{5}, records{6}, anchors{7},
         sblocks{8};

@@ -58,6 +58,7 @@ SupReplay::~SupReplay() = default;
 
 Result<std::unique_ptr<SupReplay>> SupReplay::open(store::Store& work, const sup::Genesis& genesis, CommitteeChain committees,
                                                    std::size_t threads) {
+  TRY_VOID(migrate_chain("caduceus chain verify", work, migrations));
   std::unique_ptr<SupReplay> opened(new SupReplay(work, genesis, std::move(committees), threads));
   TRY(const auto place, find_record<Place>(work, place_column, as_bytes(place_key), place_key));
   if (!place || place->net != opened->net_) {

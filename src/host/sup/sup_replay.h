@@ -4,6 +4,7 @@
 
 #include "core/sup/genesis.h"
 #include "core/sup/sup_ledger.h"
+#include "host/runtime/migrations.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -11,6 +12,7 @@ namespace caduceus {
 class SupReplay {
  public:
   static constexpr std::array<std::string_view, 3> columns{"place", "state", "revocations"};
+  static constexpr ChainMigrations migrations{};
   static constexpr std::size_t most_at_once = 64;  // blocks that are verified together
   using State = std::shared_ptr<const sup::SupState>;
 

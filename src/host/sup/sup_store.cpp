@@ -60,6 +60,7 @@ Result<Generation> SupStore::generation_in(const store::Store& store) {
 }
 
 Result<std::unique_ptr<SupStore>> SupStore::open(store::Store& store, const NetworkId& net, std::uint64_t kept, std::size_t trim_bytes) {
+  TRY_VOID(migrate_chain("SUP", store, migrations));
   std::unique_ptr<SupStore> opened(new SupStore(store, kept, trim_bytes));
   TRY(const Generation generation, generation_in(store));
   opened->nodes_ = std::make_shared<Nodes>(store, generation);

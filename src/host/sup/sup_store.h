@@ -9,6 +9,7 @@
 
 #include "core/sup/replica.h"
 #include "core/sup/sup_ledger.h"
+#include "host/runtime/migrations.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -17,6 +18,7 @@ class SupStore final : public sup::Archive, public sup::StateArchive {
  public:
   // Lists the store's columns, in their order.
   static constexpr std::array<std::string_view, 4> columns{"meta", "blocks", "state", "revocations"};
+  static constexpr ChainMigrations migrations{};
   struct Columns {
     static constexpr store::Column meta{0}, blocks{1}, state{2}, revocations{3};
   };

@@ -3,7 +3,6 @@
 #include "core/roles/doctor/case_records.h"
 #include "core/roles/doctor/doctor_cases.h"
 #include "core/roles/doctor/doctor_deliveries.h"
-#include "core/roles/doctor/older_tables.h"
 #include "core/roles/doctor/patient_index.h"
 #include "core/roles/doctor/record_catalogue.h"
 
@@ -20,8 +19,9 @@ void note_restored_pin(WriteSet& step) {
 
 bool is_restored_without_pin(const WriteSet& view) { return view.get(restored_without_pin, Byte{0}) && !has_pin(view); }
 
-void rebuild_catalogue(WriteSet& step, const DoctorSelf& self, Time now, Rng& rng) {
-  if (step.get(agent::reader_progress, Byte{0})) return;
+bool has_record_catalogue(const WriteSet& view) { return view.get(agent::reader_progress, Byte{0}).has_value(); }
+
+void rebuild_catalogue(WriteSet& step, const DoctorSelf& self) {
   agent::count_change(step);
   const bool is_restored = step.get(restore_time, Byte{0}).has_value();
   const auto state = is_restored ? std::nullopt : std::optional(ItemState::current);
@@ -33,7 +33,6 @@ void rebuild_catalogue(WriteSet& step, const DoctorSelf& self, Time now, Rng& rn
   }
   for (const ReceivedGrant& grant : received_grants(step)) agent::add_grant(step, grant);
   for (const EmergencyCase& opened : open_cases(step)) agent::add_emergency(step, opened);
-  migrate_older_tables(step, self, now, rng);
 }
 
 }  // namespace caduceus::roles

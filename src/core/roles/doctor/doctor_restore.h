@@ -13,7 +13,9 @@ void note_restored_pin(WriteSet& step);
 inline constexpr Table<Byte, Time> restore_time{doctor_table::restore_time};  // under 0, and also under
 constexpr Byte restored_by_hospital = 1;
 
-// Makes the tables of record_catalogue.h, unless they exist, from the grants, emergencies and written records.
-void rebuild_catalogue(WriteSet& step, const DoctorSelf& self, Time now, Rng& rng);
+// Says whether the tables of record_catalogue.h exist. They are in no backup.
+[[nodiscard]] bool has_record_catalogue(const WriteSet& view);
+// Makes those tables from the grants, emergencies and written records. REQUIRES: they do not exist.
+void rebuild_catalogue(WriteSet& step, const DoctorSelf& self);
 
 }  // namespace caduceus::roles

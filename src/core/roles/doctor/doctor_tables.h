@@ -5,6 +5,7 @@
 
 // X(id, name, Retention)
 #define CADUCEUS_DOCTOR_TABLES(X)                                                       \
+  X(0, store_format, backed_up)                                                         \
   X(40, doctor_outbox, backed_up)                                                       \
   X(41, doctor_outbox_next, backed_up)                                                  \
   X(42, doctor_patients, backed_up)                                                     \

@@ -49,6 +49,7 @@ std::vector<Bytes> stored_keys(const WriteSet& view, TableId table) {
 }  // namespace
 
 void migrate_older_tables(WriteSet& step, const DoctorSelf& self, Time now, Rng& rng) {
+  rebuild_catalogue(step, self);
   for (const agent::Right& right : agent::rights_of(step, std::nullopt)) {
     if (right.kind != agent::RightKind::authorship) migrate_files(step, right);
   }

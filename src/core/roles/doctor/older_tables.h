@@ -16,8 +16,8 @@ inline constexpr Table<std::pair<Identity, TransactionHash>, KnownStatus> known_
 inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> unconfirmed_records{doctor_table::unconfirmed_records};
 inline constexpr Table<std::pair<Identity, TransactionHash>, Byte> known_erasures{doctor_table::known_erasures};
 
-// Empties those tables, and tells the patients whom the doctor knows that this agent takes catalogue grants.
-// REQUIRES: the rights have been added.
+// Makes the catalogue, empties those tables, and tells the patients whom the doctor knows that this agent takes catalogue grants.
+// REQUIRES: has_record_catalogue() is false.
 void migrate_older_tables(WriteSet& step, const DoctorSelf& self, Time now, Rng& rng);
 
 }  // namespace caduceus::roles

@@ -603,7 +603,7 @@ TEST_F(ReaderRows, a_restored_author_learns_what_came_after_the_backup) {
   ASSERT_TRUE(meet(writes, self, card));
   writes.put(written_records, {subject, htxm(1)}, {{}, {}, {}, {}, false, RecordPlace{1, 1}});
   writes.put(restore_time, Byte{0}, now);
-  rebuild_catalogue(writes, self, now, world.rng);
+  rebuild_catalogue(writes, self);
   EXPECT_EQ(shown(), "1?");
   EXPECT_EQ(basis().restored, now);
   list(rights_of(writes, subject).at(0).key, {item(1, ItemState::withdrawn), item(2, ItemState::withdrawal, 1), item(3)}, true);
@@ -632,7 +632,7 @@ TEST_F(ReaderRows, the_tables_and_hospitals_of_an_earlier_release_give_rows) {
   writes.put(known_statuses, {storing, htxm(1)}, {{terms_of(1), RecordState::withdrawn, {}}, now});
   writes.put(known_statuses, {storing, htxm(2)}, {{terms_of(2), RecordState::current, {}}, now});
   writes.put(known_erasures, {storing, htxm(3)}, Byte{1});
-  rebuild_catalogue(writes, self, now, world.rng);
+  migrate_older_tables(writes, self, now, world.rng);
   EXPECT_EQ(shown(), "1+w 2+");
   EXPECT_FALSE(writes.has_under(known_statuses, {}));
 

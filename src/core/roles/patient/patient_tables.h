@@ -8,6 +8,7 @@
 // A shared table comes after those to which its rows refer. Sharing a further table is safe, since older programs skip
 // its rows. Giving a further table a recovery rank is not: an older program on another device refuses that backup.
 #define CADUCEUS_PATIENT_TABLES(X)                                                            \
+  X(0, store_format, backed_up, per_device)                                                   \
   X(220, seen_records, backed_up, shared)                                                     \
   X(221, seen_emergencies, backed_up, shared)                                                 \
   X(222, seen_answers, backed_up, shared)                                                     \

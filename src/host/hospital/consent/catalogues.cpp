@@ -239,24 +239,11 @@ void RecordCatalogues::start() {
     next_right_ = roles::sweep_catalogues(step, next_right_, context_.now());
     next_team_ = roles::sweep_team_grants(step, next_team_, context_.now());
     roles::release_due_holds(step, std::min(context_.now(), context_.chains().heights().sup_time));
-    if (next_patient_) find_long_files(step);
     if (!step.writes().empty()) context_.write(step, [] {});
     for (const auto& row :
          roles::read_page(context_.step(), roles::changed_files, {}, std::exchange(next_file_, {}), next_file_, files_at_once))
       context_.after({}, [this, patient = row.first] { tend(patient); });
   });
-}
-
-// Earlier releases keep no outlines and prompt no readers, so each start goes through all patients once.
-void RecordCatalogues::find_long_files(roles::WriteSet& step) {
-  constexpr std::size_t patients_at_once = 32;
-  roles::ConsoleCursor next;
-  for (const auto& [patient, batch] : roles::read_page(step, roles::batches_of_patients, {}, *next_patient_, next, patients_at_once)) {
-    roles::drop_stale_outline(step, patient);
-    if (step.has_under(roles::known_rights, encode(patient)) || roles::outgrows_outline(step, patient))
-      step.put(roles::changed_files, patient, Byte{1});
-  }
-  next_patient_ = next.value.empty() ? std::nullopt : std::optional(next);
 }
 
 void RecordCatalogues::tend(const Identity& patient) {

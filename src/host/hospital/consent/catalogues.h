@@ -27,7 +27,6 @@ class RecordCatalogues {
  private:
   class Listing;
 
-  void find_long_files(roles::WriteSet& step);
   void tend(const Identity& patient);
 
   RecordContext& context_;
@@ -37,7 +36,6 @@ class RecordCatalogues {
   roles::VerifiedLicences licences_;
   roles::StampCache stamps_;
   roles::ConsoleCursor next_file_, next_right_, next_team_;
-  std::optional<roles::ConsoleCursor> next_patient_ = roles::ConsoleCursor();  // none once all were looked at
 };
 
 }  // namespace caduceus

@@ -36,9 +36,6 @@ std::vector<roles::CheckedNotice> check_notices(RecordContext& context, const ro
 }  // namespace
 
 void RecordNewKeys::start() {
-  roles::WriteSet step = context_.step();
-  roles::list_older_moves(step, context_.now());
-  if (!step.writes().empty()) context_.write(step, [] {});
   context_.after({}, [this] { tick(); });
 }
 

@@ -17,8 +17,6 @@ namespace {
 // Sizes, by the time of release.
 constexpr roles::Table<std::pair<Time, Bytes32>, std::uint32_t> retired_blobs{roles::hospital_table::retired_blobs};
 constexpr roles::Table<Byte, std::uint64_t> retired_bytes{roles::hospital_table::retired_bytes};  // their sum, under 0
-// Has the key at which the search for rows of earlier releases goes on, and no key once it has ended.
-constexpr roles::Table<roles::TableId, std::optional<Blob<0, 1024>>> older_rows_from{roles::hospital_table::older_rows_from};
 
 struct LongTable {
   roles::TableId id = 0;
@@ -75,29 +73,31 @@ std::optional<roles::BlobReference> blob_of_long_value(roles::TableId table, Byt
   return long_table_of({table, {}}).blob_of(row);
 }
 
-void LongValueMover::rest() {
-  context_.after(pause, [this] { queue_older_rows(); });
+// The cursor is the id of a table, followed by a key.
+Bytes queue_long_values(roles::WriteSet& step, const Bytes& from) {
+  constexpr std::size_t most_read = 16U << 20U;  // bytes
+  const auto* table = from.empty() ? long_tables.begin() : &long_table_of({from.front(), {}});
+  std::vector<roles::LongRow> rows;
+  Bytes next;
+  std::size_t bytes = 0;
+  for (ByteView first = from.empty() ? ByteView() : ByteView(from).subspan(1); table != long_tables.end() && next.empty(); ++table) {
+    step.for_each_bytes(table->id, {}, std::exchange(first, {}), [&](ByteView key, ByteView row) {
+      if (bytes >= most_read) {
+        next = {table->id};
+        next.insert(next.end(), key.begin(), key.end());
+        return false;
+      }
+      if (table->should_move(row)) rows.emplace_back(table->id, Blob<0, 1024>{{key.begin(), key.end()}});
+      bytes += row.size();
+      return true;
+    });
+  }
+  for (const roles::LongRow& row : rows) step.put(roles::rows_to_move, row, Byte{1});
+  return next;
 }
 
-void LongValueMover::queue_older_rows() {
-  constexpr std::size_t most_read = 512U << 10U;  // bytes in one turn of the loop
-  roles::WriteSet step = context_.step();
-  for (const LongTable& table : long_tables) {
-    const auto from = step.get(older_rows_from, table.id).value_or(Blob<0, 1024>{});
-    if (!from) continue;
-    std::optional<Blob<0, 1024>> next;
-    std::size_t bytes = 0;
-    context_.step().for_each_bytes(table.id, {}, from->value, [&](ByteView key, ByteView row) {
-      const Blob<0, 1024> here{Bytes(key.begin(), key.end())};
-      if (bytes >= most_read) next = here;
-      if (!next && table.should_move(row)) step.put(roles::rows_to_move, {table.id, here}, Byte{1});
-      bytes += row.size();
-      return !next;
-    });
-    step.put(older_rows_from, table.id, next);
-  }
-  if (step.writes().empty()) return retire_released();
-  context_.write(step, [this] { queue_older_rows(); });
+void LongValueMover::rest() {
+  context_.after(pause, [this] { retire_released(); });
 }
 
 void LongValueMover::retire_released() {

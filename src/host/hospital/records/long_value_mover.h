@@ -10,6 +10,8 @@ namespace caduceus {
 [[nodiscard]] std::vector<roles::TableId> long_value_tables();
 // Returns the blob of a row of such a table, or nothing if the row has its value.
 [[nodiscard]] std::optional<roles::BlobReference> blob_of_long_value(roles::TableId table, ByteView row);
+// Queues the long values that releases without a mover left in their rows. It is a migration, which takes and returns a cursor.
+[[nodiscard]] Bytes queue_long_values(roles::WriteSet& step, const Bytes& from);
 
 class LongValueMover {
  public:
@@ -21,11 +23,10 @@ class LongValueMover {
   explicit LongValueMover(RecordContext& context, std::uint64_t most_retired = 4ULL << 30U)
       : context_(context), most_retired_(most_retired) {}
 
-  void start() { queue_older_rows(); }
+  void start() { retire_released(); }
 
  private:
   // These are the stages of a round, in their order.
-  void queue_older_rows();
   void retire_released();
   void delete_retired(const Bytes& from);
   void move_queued(const Bytes& from);

@@ -124,7 +124,6 @@ TEST_F(long_values, a_page_of_lost_and_damaged_messages_hides_no_others) {
 
 TEST_F(long_values, rows_of_earlier_releases_move_and_go_wherever_the_node_is_killed) {
   constexpr roles::Table<std::pair<Identity, std::uint64_t>, roles::Mail> older_mail{roles::hospital_table::mail};
-  constexpr roles::TableId search_for_older_rows = 184;
   for (std::size_t jobs = 1; jobs <= 18; ++jobs) {
     const auto kill_after = [&](std::uint64_t ms) {
       chains_.now = chains_.now + ms;
@@ -134,7 +133,7 @@ TEST_F(long_values, rows_of_earlier_releases_move_and_go_wherever_the_node_is_ki
     change([&](roles::WriteSet& step) {
       for (std::uint64_t i = 1; i <= 3; ++i) step.put(older_mail, {patient(), i}, {chains_.now, envelope(300'000)});
       step.put(roles::mail_accounts, patient(), {4, 900'000, 3});
-      step.put_bytes(search_for_older_rows, {older_mail.id}, std::nullopt);
+      EXPECT_TRUE(queue_long_values(step, {}).empty());
     });
     kill_after(LongValueMover::pause.count());
     pass();

@@ -5,6 +5,7 @@
 
 #include "core/roles/hospital/emergency/hospital_emergency.h"
 #include "core/roles/hospital/mail/notifications.h"
+#include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/emergency_rows.h"
 #include "core/roles/hospital/state/name_changes.h"
@@ -30,18 +31,6 @@ struct SkimmedDispute {
 };
 constexpr Table<TransactionHash, SkimmedDispute> skimmed_disputes{hospital_table::held_disputes};
 constexpr Table<TransactionHash, Byte> unanswered_disputes{hospital_table::unanswered_disputes};
-// Has a row once table 245 covers the disputes that earlier releases took.
-constexpr Table<Byte, Byte> disputes_indexed{hospital_table::disputes_indexed};
-
-std::vector<TransactionHash> unindexed_open_disputes(const WriteSet& step) {
-  std::vector<TransactionHash> all;
-  if (step.get(disputes_indexed, Byte{0})) return all;
-  step.for_each_under(skimmed_disputes, {}, [&](const TransactionHash& dispute, const SkimmedDispute& held) {
-    if (!held.is_answered) all.push_back(dispute);
-    return true;
-  });
-  return all;
-}
 
 // Says how many read requests a doctor's last unlock still covers.
 struct ReadAllowance {
@@ -135,8 +124,6 @@ Checked<void> take_dispute(WriteSet& step, const Identity& hospital, const Dispu
   if (!is_repeated && dispute->terms.account != account) return reject(Reject::caller_other);
   if (dispute->terms.text != dispute_text_hash(said.words.value)) return reject(Reject::delivery_records);
   if (held) return {};
-  for (const TransactionHash& older : unindexed_open_disputes(step)) step.put(unanswered_disputes, older, Byte{0});
-  step.put(disputes_indexed, Byte{0}, Byte{0});
   step.put(held_disputes, said.dispute, HeldDispute{said, dispute->terms.htxu, {}, false});
   step.put(unanswered_disputes, said.dispute, Byte{0});
   return {};
@@ -170,6 +157,15 @@ void dispute_answered(WriteSet& step, const TransactionHash& dispute) {
   announce(step, {held->said.patient, DisputeReply{dispute, {held->answer->value}}}, NotificationKind::answer);
 }
 
+Bytes index_open_disputes(WriteSet& step, const Bytes& from) {
+  constexpr std::size_t disputes_at_once = 1024;
+  ConsoleCursor next;
+  for (const auto& [dispute, held] : read_page(step, skimmed_disputes, {}, {from}, next, disputes_at_once)) {
+    if (!held.is_answered) step.put(unanswered_disputes, dispute, Byte{0});
+  }
+  return next.value;
+}
+
 std::vector<OpenDispute> disputes_of(const WriteSet& step) {
   constexpr std::size_t most = 1024;  // of a DisputeList; answered ones get the room that is left
   std::set<TransactionHash> listed;
@@ -177,7 +173,6 @@ std::vector<OpenDispute> disputes_of(const WriteSet& step) {
     if (listed.size() < most) listed.insert(dispute);
     return listed.size() < most;
   };
-  for (const TransactionHash& older : unindexed_open_disputes(step)) add(older, Byte{0});
   step.for_each_under(unanswered_disputes, {}, add);
   step.for_each_under(skimmed_disputes, {}, add);
   std::vector<OpenDispute> all;

@@ -81,6 +81,9 @@ inline constexpr Table<TransactionHash, DisputedRecords> disputed_records{hospit
 // Sends the patient the answer's words, once SUP has its hash.
 void dispute_answered(WriteSet& step, const TransactionHash& dispute);
 
+// Lists the unanswered disputes of releases that kept no such list. It is a migration, which takes and returns a cursor.
+[[nodiscard]] Bytes index_open_disputes(WriteSet& step, const Bytes& from);
+
 [[nodiscard]] std::vector<OpenDispute> disputes_of(const WriteSet& step);
 // Returns the disputes with what each is about. `emergency_of` reads a request on SUP. Titles of records are left out where all of them would
 // be more than `most` bytes, which a frame has room for.

@@ -158,11 +158,10 @@ TEST_F(dispute_context, answered_disputes_never_crowd_out_an_open_one) {
   EXPECT_EQ(found.back().dispute, id);
   EXPECT_EQ(found.back().words.value, "not I");
 
-  // Earlier releases have neither of these tables.
-  step([&](WriteSet& writes) {
-    writes.erase(Table<TransactionHash, Byte>{hospital_table::unanswered_disputes}, id);
-    writes.erase(Table<Byte, Byte>{hospital_table::disputes_indexed}, Byte{0});
-  });
+  // Earlier releases do not have this table.
+  step([&](WriteSet& writes) { writes.erase(Table<TransactionHash, Byte>{hospital_table::unanswered_disputes}, id); });
+  EXPECT_NE(disputes_of(read()).back().dispute, id);
+  step([&](WriteSet& writes) { EXPECT_TRUE(index_open_disputes(writes, index_open_disputes(writes, {})).empty()); });
   EXPECT_EQ(disputes_of(read()).back().dispute, id);
   take({2});
   EXPECT_EQ(disputes_of(read()).at(1022).dispute, id);

@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/name_changes.h"
 
@@ -43,18 +44,16 @@ std::vector<Identity> successors_of(const WriteSet& step, const Identity& patien
   return all;
 }
 
-void list_older_moves(WriteSet& step, Time now) {
-  std::vector<std::pair<Identity, Identity>> all;
-  step.for_each_under(replaced_patients, {}, [&](const Identity& before, const Identity& successor) {
-    all.emplace_back(before, successor);
-    return true;
-  });
-  for (const auto& [before, successor] : all) {
+Bytes list_older_moves(WriteSet& step, const Bytes& from, Time now) {
+  constexpr std::size_t moves_at_once = 1024;
+  ConsoleCursor next;
+  for (const auto& [before, successor] : read_page(step, replaced_patients, {}, {from}, next, moves_at_once)) {
     if (step.get(predecessors, {successor, before})) continue;
     step.put(predecessors, {successor, before}, Byte{0});
     count_as_patient(step, before, false);
     append_move(step, {before, present_name(step, successor)}, now);
   }
+  return next.value;
 }
 
 std::uint64_t newest_move(const WriteSet& step) { return step.get(last_name_move, Byte{0}).value_or(0); }

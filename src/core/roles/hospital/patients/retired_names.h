@@ -26,8 +26,8 @@ inline constexpr Table<std::uint64_t, NameMove> name_moves{hospital_table::name_
 // Lists the names that have followed this one, by retirements.
 [[nodiscard]] std::vector<Identity> successors_of(const WriteSet& step, const Identity& patient);
 
-// Adds the moves of releases that kept no list of them.
-void list_older_moves(WriteSet& step, Time now);
+// Adds the moves of releases that kept no list of them. It is a migration, which takes and returns a cursor.
+[[nodiscard]] Bytes list_older_moves(WriteSet& step, const Bytes& from, Time now);
 [[nodiscard]] std::uint64_t newest_move(const WriteSet& step);
 
 // Lists the patient's earlier names, the moved ones first.

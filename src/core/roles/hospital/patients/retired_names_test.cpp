@@ -224,7 +224,7 @@ TEST_F(RetiredNamesTest, AHospitalAnnouncesOnlyWhatItAdmittedEvenAfterANewCard) 
     writes.put(med_accounts, old, old);
     EXPECT_TRUE(take_meeting(writes, {moved, patient_side.hello()}, std::nullopt));
     writes.put(replaced_patients, old, fresh);  // as 0.2.0 left it
-    list_older_moves(writes, now);
+    EXPECT_TRUE(list_older_moves(writes, {}, now).empty());
   });
   EXPECT_TRUE(notices_after(read(), here, 0, admitter_of).notices.items.empty());
   admitters.clear();
@@ -254,7 +254,7 @@ TEST_F(RetiredNamesTest, TheSuccessorGetsUnlocksAtOnceAndTheRestWithTheMove) {
 
 TEST_F(RetiredNamesTest, AMovedNameNoLongerCountsAsAPatient) {
   step([&](WriteSet& writes) { record_move(writes, {old, fresh}, now); });
-  step([&](WriteSet& writes) { list_older_moves(writes, now); });
+  step([&](WriteSet& writes) { EXPECT_TRUE(list_older_moves(writes, {}, now).empty()); });
   EXPECT_EQ(counts_of(read()).patients, 0U);
   step([&](WriteSet& writes) { record_move(writes, {fresh, old}, now); });
   EXPECT_EQ(counts_of(read()).patients, 1U);

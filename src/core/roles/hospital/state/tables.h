@@ -5,6 +5,7 @@
 
 // X(id, name, Retention)
 #define CADUCEUS_HOSPITAL_TABLES(X)            \
+  X(0, store_format, backed_up)                \
   X(6, sealed_backups, backed_up)              \
   X(8, sealed_backup_bytes, backed_up)         \
   X(9, refolded_names, backed_up)              \
@@ -121,7 +122,6 @@
   X(179, untold_standings, backed_up)          \
   X(182, retired_blobs, backed_up)             \
   X(183, retired_bytes, backed_up)             \
-  X(184, older_rows_from, backed_up)           \
   X(185, professions, backed_up)               \
   X(186, directories, backed_up)               \
   X(187, directory_versions, backed_up)        \
@@ -153,7 +153,6 @@
   X(223, links_by_expiry, backed_up)           \
   X(226, record_digests, backed_up)            \
   X(227, author_reads, backed_up)              \
-  X(228, disputes_indexed, backed_up)          \
   X(229, team_grants, backed_up)               \
   X(230, team_grant_bodies, backed_up)         \
   X(231, spent_uses, backed_up)                \
@@ -182,6 +181,8 @@
   X(224, outlined_records, backed_up)          \
   X(225, outlined_facts, backed_up)            \
   X(255, imported_records, backed_up)          \
+  X(184, older_rows_from, retired)             \
+  X(228, disputes_indexed, retired)            \
   X(7, sealed_backup_days, retired)            \
   X(27, openings_of_days, retired)
 
