@@ -24,17 +24,25 @@ new_files() {
 }
 
 run_lint() {
-  local fix=false what=changed code=() linted=() scripts=() failed=() file
+  local fix=false what=changed minutes=20 code=() linted=() scripts=() failed=() file
   while [[ ${1-} == -* ]]; do
     case $1 in
       --fix) fix=true ;;
       --quick | --changed | --all) what=${1#--} ;;
+      --alone)
+        what=alone
+        if [[ ${2-} =~ ^[0-9]+$ ]]; then minutes=$2 && shift; fi
+        ;;
       *) die "unknown option $1: ./dev lint --help" ;;
     esac
     shift
   done
   for file; do [[ -f $file ]] || die "no file $file"; done
   setup "${release_packages[@]}" "${test_build_packages[@]}" "${clang_packages[@]}" valgrind # clang-tidy reads the headers of all of them
+  if [[ $what == alone ]]; then
+    compile_alone "$minutes" "$@"
+    return
+  fi
   if (($# > 0)); then linted=("$@"); else mapfile -t linted < <(new_files); fi
   mapfile -t code < <(if (($# > 0)); then printf '%s\n' "$@"; else find src test bench examples; fi | grep -E '\.(cpp|h)$' | sort)
   mapfile -t scripts < <(printf '%s\n' "${linted[@]}" | grep -E '\.(mjs|js|ts|tsx)$')
@@ -83,6 +91,17 @@ check_packages() {
   packages=$(unnamed_packages)
   [[ -z $packages ]] || echo "tools/dev/setup.sh does not install: $packages"
   [[ -z $packages ]]
+}
+
+# compile_alone MINUTES [FILE…]: with GCC as in preset dev, with Clang as in preset tidy, and the wallet's sources for WebAssembly, too.
+compile_alone() {
+  configure dev
+  configure tidy
+  ninja -C build/dev --quiet wallet_module-configure >/dev/null
+  ninja -C build/tidy --quiet build.ninja
+  headline 'changed sources compile alone'
+  # No preset builds with the flags of preset tidy. Preset quick shows Clang's warnings.
+  node tools/compile_alone.mjs --minutes "$1" --build build/dev --build build/dev/browser --build build/tidy --no-warnings build/tidy "${@:2}"
 }
 
 # tidy changed|all FILE…
