@@ -161,7 +161,7 @@ class Unwrapper {
   }
 
   // Senders also call a PDF or a picture text, which the apps cannot misread.
-  Result<void> check_text(std::string_view bytes) const {
+  [[nodiscard]] Result<void> check_text(std::string_view bytes) const {
     const std::string seen = fhir::media_type_of(as_bytes(bytes.substr(0, 4096)), {});
     if (expansion_.decoding.is_stored || (!seen.starts_with("text/") && !seen.ends_with("xml"))) return {};
     const auto text = decoded_text(bytes, clinical::markup_charset(bytes), expansion_.decoding);
@@ -251,12 +251,13 @@ std::string with_charsets(std::string_view json, Expansion& expansion) {
   for (const fhir::Member& one : fhir::members_of(json, std::string_view::npos).value_or(std::vector<fhir::Member>()))
     values.push_back(one.value);
   std::string all;
-  const char* copied = json.data();
+  std::size_t copied = 0;
   for (const std::string_view value : values) {
-    all.append(copied, value.data()).append(with_charsets(value, expansion));
-    copied = std::to_address(value.end());
+    const auto at = static_cast<std::size_t>(value.data() - json.data());
+    all.append(json.substr(copied, at - copied)).append(with_charsets(value, expansion));
+    copied = at + value.size();
   }
-  return all.append(copied, std::to_address(json.end()));
+  return all.append(json.substr(copied));
 }
 
 Result<Enclosed> unwrap(RecordBundle& record, Expansion& expansion, Arrival arrival) {
