@@ -19,7 +19,10 @@ async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
   const lives = schedules.map((_, index) => new Life(net, index, setting.faults));
   const living = () => lives.filter(({ isOver }) => !isOver);
   // An interrupted run would leave its servers behind, because they have sessions of their own.
-  const interrupt = () => net.close(false).finally(() => process.exit(130));
+  let closing: Promise<never> | undefined;
+  const interrupt = () => {
+    closing = net.close(false).then(() => process.exit(130));
+  };
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, interrupt);
   try {
     await net.found();
@@ -32,6 +35,8 @@ async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
       await Promise.all(living().map((life) => life.play(schedules[life.family.index]?.[period] as Step)));
     }
   } finally {
+    // The errors that an interruption causes are of no interest.
+    await closing;
     for (const signal of ['SIGINT', 'SIGTERM']) process.off(signal, interrupt);
     await net.close(setting.keep !== undefined);
     setting.keep?.(net.dir);

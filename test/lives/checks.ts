@@ -32,6 +32,13 @@ export interface Entitlement {
 // These reasons say that a chart is loading or was never meant to follow, and not that records are missing.
 const transientReasons = ['loading', 'urgent_loading', 'index_loading', 'unchecked', 'no_consent', 'not_listed', 'unavailable'];
 
+/** A chart may call a running hospital incomplete only if something has happened that can keep records there from this reader. */
+function mayBeIncomplete(truth: Truth, person: Person, hospital: Hospital, { verdict }: Entitlement) {
+  const isUnusual = (record: MedicalRecord) => record.state !== 'stored' || record.erasure || verdict(record) !== 'must';
+  const records = truth.recordsOf(person).filter((record) => record.hospital === hospital);
+  return truth.down !== undefined || !person.links.get(hospital)?.hasNumber || records.some(isUnusual);
+}
+
 function namesAsMissing(truth: Truth, chart: ChartSummary, hospital: Hospital) {
   const source = chart.sources.hospitals.find((one) => one.hospital === hospital);
   if (hospital === truth.down) return source !== undefined && source.state !== 'current';
@@ -52,7 +59,10 @@ function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: E
   const { verdict, isEmergency, mustLearnOf, isAllowed } = entitlement;
   const [lines, end, newest] = [currentLines(chart, fact), endOf(fact), newestVersionOf(fact)];
   const isUrgent = isEmergency && (fact.kind === 'allergy' || fact.kind === 'medicine');
-  const isExcused = ({ hospital }: MedicalRecord) => !(isUrgent && hospital === truth.down) && namesAsMissing(truth, chart, hospital);
+  const isExcused = ({ hospital }: MedicalRecord) =>
+    !(isUrgent && hospital === truth.down) &&
+    namesAsMissing(truth, chart, hospital) &&
+    mayBeIncomplete(truth, fact.person, hospital, entitlement);
   const found: Omit<Violation, 'reader'>[] = [];
   const say = (rule: Violation['rule'], record: MedicalRecord, what: string) =>
     found.push({ rule, record, what: `${what} ${describe(record)}` });

@@ -104,8 +104,8 @@ export class Family {
   readonly links = new Map<Consent, { url: string; passcode: string }>();
   /** How often a doctor has presented a card or a scan on a day. */
   readonly attempts: { doctor: Doctor; person: Person; day: number }[] = [];
-  /** The records that each doctor's program has loaded, other than their own. */
-  readonly reads = new Map<Doctor, Set<MedicalRecord>>();
+  /** The records that each doctor's program has loaded, other than their own, with the step of the first loading. */
+  readonly reads = new Map<Doctor, Map<MedicalRecord, number>>();
   private readonly belongings = new Map<Person, Belongings>();
   private fileCount = 0;
 

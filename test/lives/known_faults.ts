@@ -1,7 +1,7 @@
 // The one list of faults that the lives meet and that are not fixed yet. Whoever fixes a fault deletes its entry.
 // An entry recognises its fault as narrowly as it can, so that it hides no other. Its example has to go on failing (--examples).
 import type { Step } from './steps.ts';
-import { days, entryOf, type Hospital, type MedicalRecord, type Truth } from './truth.ts';
+import { days, entryOf, type Hospital, isVersion, type MedicalRecord, type Truth } from './truth.ts';
 import type { Rule, Violation } from './violation.ts';
 
 /** A violation, with the step after which it appeared and all steps up to that one. */
@@ -38,6 +38,11 @@ const after =
 const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': pattern });
 
 const isInEmergency = ({ command = '' }: Sighting) => /doctor emergency|--case|-emergency$/.test(command);
+/** A record gives away its own word and the fact's name. A stop also repeats the dose. Any other word has come by another way. */
+const isToldBy = (records: MedicalRecord[], { word, record }: Sighting) =>
+  records.some(
+    (one) => word === undefined || word === one.word || word === one.fact.name || (one.role === 'stop' && record && isVersion(record)),
+  );
 const isName = ({ word, record }: Sighting) => word === record?.fact.name;
 const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
   steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
@@ -47,14 +52,19 @@ const changesEntry = ({ event, args }: Step) =>
   [...newKeys, ...carerChanges, 'visitDesk', 'rename', 'register'].includes(event) || (event === 'addHospital' && args.how === 'desk');
 const keyChanges = (sighting: Sighting) => stepsOf(sighting, ...newKeys);
 const hasNewKeysSince = (id: number, sighting: Sighting) => keyChanges(sighting).some((step) => step.id > id);
+/** The doctor has read the record under earlier keys. A hospital keeps those until the patient visits it. */
+const isReadBeforeNewKeys = (sighting: Sighting) =>
+  keyChanges(sighting).length > 0 && stepsOf(sighting, ...newKeys, 'visitDesk').some(({ id }) => id >= (sighting.readAt ?? Infinity));
 const hiddenAt = ({ fact }: MedicalRecord, sighting: Sighting) =>
   stepsOf(sighting, 'hide').findLast(({ args }) => args.fact === fact.id)?.id ?? Infinity;
 const later = ({ fact }: MedicalRecord, role: MedicalRecord['role'], than = 0) =>
   fact.records.filter((one) => one.role === role && one.id > than);
-const wasReported = ({ truth, reader, person }: Sighting) =>
+/** The reader's reported emergency would still give the record if it went on. */
+const wasReported = ({ truth, reader, person, record, rule }: Sighting) =>
   truth.emergencies.some(
     (one) => one.person === person && one.doctor === reader && truth.day < one.until && (one.report ?? one.handedOverBy?.report),
-  );
+  ) &&
+  (rule !== 'leak' || !(record?.fact.isHidden || (record && truth.isErased(record))));
 function isAddedInEmergency({ hospital }: MedicalRecord, sighting: Sighting) {
   const { truth, reader, person } = sighting;
   const added = stepsOf(sighting, 'addHospital').findLast(({ args }) => args.at === hospital)?.id ?? 0;
@@ -172,7 +182,7 @@ export const knownFaults: KnownFault[] = [
     patterns: disclosure(
       about(
         (record, sighting) =>
-          record.fact.isHidden && isInEmergency(sighting) && later(record, 'stop', hiddenAt(record, sighting)).length > 0,
+          record.fact.isHidden && isInEmergency(sighting) && isToldBy(later(record, 'stop', hiddenAt(record, sighting)), sighting),
       ),
     ),
     example: 'join; write by=staff-h1 kind=medicine label=none; hide; firstCard; stop by=staff-h1; emergency by=staff-h4',
@@ -183,7 +193,7 @@ export const knownFaults: KnownFault[] = [
     patterns: disclosure(
       about(
         (record, sighting) =>
-          record.fact.isHidden && isInEmergency(sighting) && later(record, 'repeat', hiddenAt(record, sighting)).length > 0,
+          record.fact.isHidden && isInEmergency(sighting) && isToldBy(later(record, 'repeat', hiddenAt(record, sighting)), sighting),
       ),
     ),
     example: 'join; feed via=put kind=medicine label=none; hide; firstCard; mention; emergency by=staff-h4',
@@ -192,7 +202,14 @@ export const knownFaults: KnownFault[] = [
     id: 'proposed-repeat',
     what: 'The app proposes an unlabelled record that repeats something sensitive or hidden.',
     patterns: disclosure(
-      about((record, sighting) => withholding(record, sighting).some(({ id }) => later(record, 'repeat').some((repeat) => repeat.id < id))),
+      about((record, sighting) =>
+        withholding(record, sighting).some(({ id }) =>
+          isToldBy(
+            later(record, 'repeat').filter((repeat) => repeat.id < id),
+            sighting,
+          ),
+        ),
+      ),
     ),
     example:
       'join; feed via=put kind=medicine label=sensitive; mention; feed via=put kind=allergy label=none; consent to=staff-h2 follows=no',
@@ -203,7 +220,12 @@ export const knownFaults: KnownFault[] = [
     patterns: disclosure(
       about((record, sighting) =>
         withholding(record, sighting).some(
-          ({ id, follows }) => follows && later(record, 'repeat', id).some(({ hospital }) => hospital !== entryOf(record.fact).hospital),
+          ({ id, follows }) =>
+            follows &&
+            isToldBy(
+              later(record, 'repeat', id).filter(({ hospital }) => hospital !== entryOf(record.fact).hospital),
+              sighting,
+            ),
         ),
       ),
     ),
@@ -214,7 +236,14 @@ export const knownFaults: KnownFault[] = [
     id: 'withheld-stop',
     what: 'A consent or a summary has the stop of a medicine that it withholds.',
     patterns: disclosure(
-      about((record, sighting) => withholding(record, sighting).length > 0 && later(record, 'stop').some(({ author }) => author !== 'put')),
+      about(
+        (record, sighting) =>
+          withholding(record, sighting).length > 0 &&
+          isToldBy(
+            later(record, 'stop').filter(({ author }) => author !== 'put'),
+            sighting,
+          ),
+      ),
     ),
     example: 'join; feed via=hl7 kind=medicine; feed via=put kind=allergy label=none; hide fact=2; feedStop; printSummary',
   },
@@ -245,13 +274,13 @@ export const knownFaults: KnownFault[] = [
   {
     id: 'search-after-new-keys',
     what: "After new keys, the privacy officer's search for the patient lacks the earlier reads.",
-    patterns: { 'not in search': about(({ id }, sighting) => hasNewKeysSince(id, sighting)) },
+    patterns: { 'not in search': isReadBeforeNewKeys },
     example: 'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; signOutOthers from=phone',
   },
   {
     id: 'titles-after-new-keys',
     what: 'After new keys, the earlier entries of the audit log lose their titles.',
-    patterns: { 'no title in log': about(({ id }, sighting) => hasNewKeysSince(id, sighting)) },
+    patterns: { 'no title in log': isReadBeforeNewKeys },
     example: 'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; restoreAccess',
   },
   {
@@ -325,6 +354,18 @@ export const knownFaults: KnownFault[] = [
     patterns: { 'looks current': about(({ role, erasure }) => role === 'stop' && erasure) },
     example:
       'join; write by=staff-h1 kind=medicine label=none; stop by=staff-h1; consent to=staff-h2 follows=yes; erase record=3 by=operator',
+  },
+  {
+    id: 'erased-blocks-proposal',
+    what: 'After an erasure and restored access, the app takes the erased record for one that is not loaded, and proposes nothing.',
+    patterns: {
+      refused: (sighting) =>
+        /are not all on this device/.test(sighting.what) &&
+        sighting.truth.facts.some(({ person, records }) => person === sighting.person && records.some(({ erasure }) => erasure)) &&
+        keyChanges(sighting).length > 0,
+    },
+    example: `join; feed via=put kind=allergy label=none; feed via=put kind=medicine label=none; erase record=2 by=clerk; approveErasure;
+      restoreAccess; consent to=staff-h2 follows=yes`,
   },
   {
     id: 'erasure-at-once',

@@ -28,11 +28,20 @@ export interface Failure {
 // Messages between the parties take a moment, so a screen that is behind gets this long to become right.
 const patienceMs = 20_000;
 
+function explainChoices(choices: Choice[]) {
+  if (choices.length === 0) return `The event is not possible with any arguments. Its conditions are in test/lives/events.`;
+  const keys = new Set(choices.flatMap(({ args }) => Object.keys(args)));
+  const valuesOf = (key: string) => [...new Set(choices.flatMap(({ args }) => args[key] ?? []))].join('|');
+  return `It can happen with ${[...keys].map((key) => `${key}=${valuesOf(key)}`).join(' ') || 'no arguments'}, though not in every combination.`;
+}
+
 export class Life {
   readonly family: Family;
   readonly played: { step: Step; commands: string[] }[] = [];
   /** The ids of the known faults that this life has met. */
   readonly met = new Set<string>();
+  /** For each step that could not be played, its id and the reason. */
+  readonly skipped = new Map<number, string>();
   failures: Failure[] = [];
   isOver = false;
   private readonly secrets: Secrets;
@@ -91,10 +100,13 @@ export class Life {
     if (change) return this.judge(step, family.truth.people, async () => change.note(family, step.args));
     const { who = 'adult', app, ...args } = step.args;
     const [event, person] = [events[step.event], family.truth.people.find(({ role }) => role === who)];
-    if (!event || !person || (step.event !== 'join' && !person.home)) return;
+    const skip = (reason: string) => void this.skipped.set(step.id, reason);
+    if (!event || !person) return skip('The people are adult, child and elder.');
+    if (step.event !== 'join' && !person.home) return skip(`The ${who} has not joined yet.`);
     const fits = (one: Choice) => Object.entries(args).every(([key, value]) => one.args[key] === value);
-    const chosen = event.choices(family, person).find(fits);
-    if (!chosen) return;
+    const choices = event.choices(family, person);
+    const chosen = choices.find(fits);
+    if (!chosen) return skip(explainChoices(choices));
     await this.judge(
       { ...step, args: { who, ...chosen.args, ...(app && { app }) } },
       event.concernsAll ? family.truth.people : [person],

@@ -25,6 +25,11 @@ Plays the lives of families on real hospitals, and compares what everybody sees 
   --keep              keeps the directory of each stopped network
   --program FILE      the program caduceus to test, such as a released one`;
 
+const aboutSteps = `the network, for --replay only: down at=h2, up at=h2, restore at=h2, days count=8 (an even number)
+
+Every event takes who=adult|child|elder, and app=closes if the person closes their app straight afterwards. Its other arguments depend on
+what has happened before. To see them, replay the step with one that it does not have, as in 'join; feed show=arguments'.`;
+
 class UsageError extends Error {}
 
 function numberOf(option: string, text: string) {
@@ -74,9 +79,8 @@ const replayCommand = (steps: Step[], again: string) =>
 async function replay(setting: Setting, steps: Step[]) {
   const [life] = (await playSequences(setting, [steps])) as [Life];
   printCommands(life);
-  const last = life.isOver ? (life.steps.at(-1)?.id ?? 0) : Infinity;
-  const skipped = steps.filter(({ id }) => id < last && !life.steps.some((played) => played.id === id));
-  for (const step of skipped) console.log(`Not played, because it cannot happen at that point: ${textOf(step)}`);
+  const skipped = steps.filter(({ id }) => life.skipped.has(id));
+  for (const step of skipped) console.log(`Not played: ${textOf(step)}\n    ${life.skipped.get(step.id)}`);
   if (life.met.size > 0) console.log(`Known faults: ${[...life.met].join(', ')}`);
   console.log(life.failures.length > 0 ? 'FAILED' : skipped.length > 0 ? 'Not every step was played.' : 'All checks hold.');
   printFailures(life);
@@ -112,7 +116,12 @@ interface Progress {
 
 function readProgress(file: string | undefined, run: string): Progress {
   if (!file || !existsSync(file)) return { run, lives: 0, seconds: 0, events: {}, met: {}, failed: [] };
-  const progress: Progress = JSON.parse(readFileSync(file, 'utf8'));
+  let progress: Progress;
+  try {
+    progress = { ...JSON.parse(readFileSync(file, 'utf8')) };
+  } catch (error) {
+    throw new UsageError(`${file} is no progress file (${(error as Error).message}). Delete it to begin again, or name another file.`);
+  }
   if (progress.run !== run)
     throw new UsageError(`${file} belongs to another run (${progress.run}). Repeat those options, or name another file.`);
   console.log(`Going on after ${progress.lives} lives.`);
@@ -125,7 +134,9 @@ function printSummary({ lives, seconds, events: counts, met, failed }: Progress,
   console.log(
     `\n${lives} lives with ${total} events in ${Math.round(seconds)} s, which is ${Math.round((3600 * lives) / seconds)} lives an hour.`,
   );
-  list(
+  // What a short run has not reached would be most of each list.
+  const listRest = (title: string, items: string[]) => items.length < 15 && list(title, items);
+  listRest(
     'Events that did not happen',
     Object.keys(events).filter((event) => !counts[event]),
   );
@@ -135,7 +146,7 @@ function printSummary({ lives, seconds, events: counts, met, failed }: Progress,
       .sort()
       .map(([id, count]) => `${id} ${count}`),
   );
-  list(
+  listRest(
     'Known faults that no life met',
     setting.faults.map(({ id }) => id).filter((id) => !met[id]),
   );
@@ -154,7 +165,9 @@ async function explain(setting: Setting, life: Life, minutes: number, again: str
     console.log(`  ${shortest.steps.length} steps`);
     return lives.map((one) => (failing.includes(one) ? one.steps : undefined));
   };
-  await shrink(life.steps, trial, () => performance.now() < end);
+  if (minutes > 0 && (await trial([life.steps]))[0] === undefined)
+    console.log('The same steps have passed on a new network, so the failure depends on timing or on the other lives of the batch.');
+  else await shrink(life.steps, trial, () => performance.now() < end);
   if (shortest !== life) {
     printCommands(shortest);
     printFailures(shortest);
@@ -181,12 +194,10 @@ async function main() {
   const [build = '', ...args] = process.argv.slice(2);
   const { values } = parseArgs({ args, options: { ...options, weight: { ...text, multiple: true }, unlist: { ...text, multiple: true } } });
   if (values.help) return console.log(usage);
-  if (values.list)
-    return console.log(
-      Object.entries(topics)
-        .map(([topic, own]) => `${topic}: ${Object.keys(own).join(', ')}`)
-        .join('\n'),
-    );
+  if (values.list) {
+    for (const [topic, own] of Object.entries(topics)) console.log(`${topic}: ${Object.keys(own).join(', ')}`);
+    return console.log(aboutSteps);
+  }
 
   const unlisted = values.unlist ?? [];
   const unknown = unlisted.find((id) => !knownFaults.some((fault) => fault.id === id));

@@ -40,6 +40,7 @@ export class Secrets {
       if (truth.forPatient(record) !== 'never') allowAll('app');
       for (const hospital of hospitals) if (truth.forStaff(hospital, record) !== 'never') allowAll(hospital);
       for (const doctor of truth.doctors) if (truth.forDoctor(doctor, record) !== 'never') allowAll(doctor);
+      for (const doctor of truth.doctors) if (truth.mayLearnNameOf(doctor, record)) this.wordsOf(doctor, person).add(name);
     }
   }
 

@@ -97,6 +97,7 @@ export interface Consent {
   hospitals: Set<Hospital>;
   unmoved: Set<Hospital>;
   ticked: Set<MedicalRecord>;
+  unticked: Set<MedicalRecord>;
   withheld: Set<Fact>;
   /** The app may remember earlier choices about these, or the patient could not see them yet. */
   undecided: Set<Fact>;
@@ -199,6 +200,7 @@ export class Truth {
       hospitals: new Set(links),
       unmoved: new Set(links.filter((hospital) => person.links.get(hospital)?.waitsForVisit)),
       ticked: new Set(),
+      unticked: new Set(),
       withheld: new Set(),
       undecided: new Set(),
     };
@@ -209,7 +211,7 @@ export class Truth {
       if (entryOf(fact).author === terms.reader) consent.undecided.add(fact);
       else if (fact.isSensitive || fact.isHidden) consent.withheld.add(fact);
       else if (isPartlyUnseen || earlier.some((one) => one.withheld.has(fact))) consent.undecided.add(fact);
-      else if (terms.topics === 'all' || !isDocument(fact)) for (const record of stored) consent.ticked.add(record);
+      else for (const record of stored) (terms.topics === 'all' || !isDocument(fact) ? consent.ticked : consent.unticked).add(record);
     }
     return consent;
   }
@@ -251,7 +253,9 @@ export class Truth {
     if (consent.withheld.has(fact)) return 'never';
     // Records that move to new keys are history, which waits for the patient.
     if (record.id < consent.id && consent.unmoved.has(hospital)) return 'never';
-    if (consent.undecided.has(fact) || record.id < consent.id) return 'may';
+    if (consent.undecided.has(fact)) return 'may';
+    // A document that the patient has not ticked stays out. A record that had not arrived yet may count as a new one.
+    if (record.id < consent.id) return consent.unticked.has(record) ? 'never' : 'may';
     if (consent.reader === 'outsider') return 'never';
     const isProtected = fact.isSensitive || fact.isHidden || fact.kind === 'upload';
     const isShared = fact.records.some((one) => consent.ticked.has(one));
@@ -293,6 +297,13 @@ export class Truth {
       return right.id < doctor.returnedAt && !('reader' in right) ? atMostMay(verdict) : verdict;
     });
     return best([own, ...verdicts]);
+  }
+  /** A chart names an erased record as missing, if the patient's consent covers it. */
+  mayLearnNameOf(doctor: Doctor, record: MedicalRecord) {
+    const covers = (consent: Consent) => this.chosen(consent, record) !== 'never';
+    return (
+      record.erasure && !record.isConfidential && this.isInStanding(doctor) && this.consentsOf(doctor, record.fact.person).some(covers)
+    );
   }
   rightsOf(doctor: Doctor, person: Person): (Consent | Emergency)[] {
     return [...this.consentsOf(doctor, person), ...this.emergenciesOf(doctor, person)];

@@ -38,6 +38,8 @@ export interface Violation {
   record?: MedicalRecord;
   /** The marker word that has leaked. */
   word?: string;
+  /** The step at which the reader first loaded the record. */
+  readAt?: number;
   emergency?: Emergency;
   consent?: Consent;
 }
