@@ -3,6 +3,7 @@
 #include <set>
 
 #include "core/roles/hospital/consent/hospital_sharing.h"
+#include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/readers.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 #include "core/roles/logged_entry.h"
