@@ -1,6 +1,8 @@
 // caduceus hospital restore: makes a hospital out of its backup and journal, on another machine. What the hospital said and signed
 // since may be unknown to it. So it publishes no records before R5's wait is over, signs them as another device,
 // and says nothing on SUP before it cannot contradict itself (core/sup/rules.h, Abstention).
+#include <nlohmann/json.hpp>
+
 #include "app/hospital/hospital_commands.h"
 #include "app/hospital/portal_backup.h"
 #include "app/hospital/restore_directory.h"
