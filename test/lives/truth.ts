@@ -254,8 +254,8 @@ export class Truth {
     // Records that move to new keys are history, which waits for the patient.
     if (record.id < consent.id && consent.unmoved.has(hospital)) return 'never';
     if (consent.undecided.has(fact)) return 'may';
-    // A document that the patient has not ticked stays out. A record that had not arrived yet may count as a new one.
-    if (record.id < consent.id) return consent.unticked.has(record) ? 'never' : 'may';
+    // A request for the summary leaves documents out, while a copy may list them. A record that had not arrived yet may count as new.
+    if (record.id < consent.id) return consent.unticked.has(record) && consent.reader !== 'outsider' ? 'never' : 'may';
     if (consent.reader === 'outsider') return 'never';
     const isProtected = fact.isSensitive || fact.isHidden || fact.kind === 'upload';
     const isShared = fact.records.some((one) => consent.ticked.has(one));

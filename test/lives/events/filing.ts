@@ -1,5 +1,5 @@
 import type { Family } from '../family.ts';
-import { days, endOf, entryOf, type Fact, type Hospital, type Kind, type MedicalRecord, type Person, type Truth } from '../truth.ts';
+import { days, days, endOf, entryOf, type Fact, type Hospital, type Kind, type MedicalRecord, type Person, type Truth } from '../truth.ts';
 import { describe } from '../violation.ts';
 import { doctorOf, hasMoved, hospitalsOf } from './event.ts';
 
@@ -13,7 +13,7 @@ export const labelsOf = (kind: Kind): Label[] => ['none', 'sensitive', ...(kind 
 function newRecord(family: Family, fact: Fact, role: MedicalRecord['role'], source: Source): MedicalRecord {
   const { person } = fact;
   const isParentsApp = person.parentActsUntil !== undefined || (person.role === 'child' && !hasMoved(person, source.hospital));
-  const isConfidential = fact.isSensitive && isParentsApp;
+  const isConfidential = fact.isSensitive && isParentsApp && family.truth.day < days.untilMajority;
   return { id: family.step, fact, role, word: family.marker('record'), state: 'refused', isConfidential, ...source };
 }
 
