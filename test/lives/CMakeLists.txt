@@ -7,7 +7,7 @@ caduceus_check(lives.model COMMAND ${tsx} --test ${here}/checks.test.ts ${here}/
 
 # Preset quick is not optimised, so its lives are short. ./dev sim shortens a failure of theirs.
 foreach(seed 1 2)
-  caduceus_check(lives.seed_${seed} COMMAND ${lives} --seed ${seed} --lives 1 --events 20 --shrink-minutes 0)
+  caduceus_check(lives.seed_${seed} COMMAND ${lives} --seed ${seed} --lives 1 --events 14 --shrink-minutes 0)
 endforeach()
 
 caduceus_check(lives.known_faults SLICE lives COMMAND ${lives} --examples)

@@ -1,5 +1,5 @@
 import type { Family } from '../family.ts';
-import { days, days, endOf, entryOf, type Fact, type Hospital, type Kind, type MedicalRecord, type Person, type Truth } from '../truth.ts';
+import { days, endOf, entryOf, type Fact, type Hospital, type Kind, type MedicalRecord, type Person, type Truth } from '../truth.ts';
 import { describe } from '../violation.ts';
 import { doctorOf, hasMoved, hospitalsOf } from './event.ts';
 
