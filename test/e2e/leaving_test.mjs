@@ -176,7 +176,7 @@ async function sevenDays() {
   await app('emergency', 'card', '--new', '--out', net.path('emergency.card'));
   const returned = await emergency('dr-garcia');
   assert.deepEqual(namesOf(returned.allergies), ['Latex', 'Penicillin']);
-  assert.match(JSON.stringify(returned), /was removed from the account. Its records from /);
+  assert.match(JSON.stringify(returned), /Records of care at .+? from .+? may be missing, because they were not added/);
 }
 
 await runWithPhones(net, async (newPhone, wrong) => {

@@ -24,7 +24,13 @@ constexpr auto reason_rules = [] {
        "This is an old card or entry: the patient has new keys at {0}, and all records there are missing. Use a newer card or another lookup result."_t},
       {emergency_ended, Do::unlock_again,
        "This emergency access no longer works at {0}, so records there are missing. An access ends when the patient changes their emergency card or fingerprints."_t},
+      {emergency_barred, Do::ask_consent,
+       "The patient has reported an emergency access, so this one has ended at {0}, and records there are missing. A colleague can open them with a new emergency access."_t},
+      {urgent_missing, Do::retry,
+       "{0} has not answered, so its urgent records are missing, such as any allergies, medicines and directives."_t},
       {not_listed, Do::retry, "{0} has not listed its records, so any of them may be missing."_t},
+      {excerpt_partial, Do::retry, "Only some urgent records of {0} are here, as of {1}. Other urgent records are missing ({2})."_t},
+      {excerpt_only, Do::retry, "Only the urgent records of {0} are here, as of {1}. Other records, and later ones, may be missing."_t},
       {earlier_keys, Do::ask_hospital, "{0} may have records under the patient's earlier keys, which are missing here."_t},
       {consent_paused, Do::ask_hospital,
        "The consent is paused at {0}, so its records are missing. If the patient is alive, tell its front desk. Emergency access still works."_t},
@@ -52,7 +58,7 @@ constexpr auto reason_rules = [] {
       {unchecked, Do::none, "Records that their hospital has not confirmed as current: {2}."_t},
       {unread_parts, Do::none, "Parts of records that could not be interpreted: {2}."_t},
       {erased, Do::none, "Records that a hospital has erased are not in this summary ({2})."_t},
-      {removed, Do::none, "{0} was removed from the account. Its records {2} may be missing."_t},
+      {removed, Do::none, "Records of care at {0} {2} may be missing, because they were not added to the patient's account then."_t},
       {inherited_feed, Do::none,
        "Some records come from the systems of a hospital that has left, and its later changes do not reach them."_t},
       {index_outdated, Do::none, "The emergency index may not name every hospital that has records."_t},
@@ -87,14 +93,16 @@ std::string utc_text(Seconds moment) {
 // and cannot deliver now are still counted, because its own sentence speaks only of later ones.
 void drop_consequences(std::vector<SourceFinding>& findings) {
   using enum SourceReason;
-  std::set<std::string> silent, unlisted;
+  std::set<std::string> silent, unlisted, explained;
   for (const SourceFinding& one : findings) {
-    const bool is_unlisted = one.reason == not_listed || one.reason == emergency_ended;
+    const bool is_unlisted = one.reason >= emergency_ended && one.reason <= excerpt_only;
     if (is_unlisted || one.reason == not_answering) silent.insert(one.hospital);
     if (is_unlisted) unlisted.insert(one.hospital);
+    if (is_unlisted && one.reason != not_listed) explained.insert(one.hospital);
   }
   const bool is_loading = std::ranges::count(findings, urgent_loading, &SourceFinding::reason) > 0;
-  const bool has_emergency_ended = std::ranges::count(findings, emergency_ended, &SourceFinding::reason) > 0;
+  const bool has_emergency_ended = std::ranges::any_of(
+      findings, [](const SourceFinding& one) { return one.reason == emergency_ended || one.reason == emergency_barred; });
   // The count for the whole chart includes the records that each hospital has listed.
   const auto total = std::ranges::find_if(findings, [](const SourceFinding& one) { return one.reason == loading && one.hospital.empty(); });
   for (SourceFinding& one : findings) {
@@ -102,6 +110,7 @@ void drop_consequences(std::vector<SourceFinding>& findings) {
   }
   std::erase_if(findings, [&](const SourceFinding& one) {
     if ((one.reason == loading && is_loading) || (one.reason == no_longer_shared && has_emergency_ended)) return true;
+    if (one.reason == not_listed) return explained.contains(one.hospital);
     return (one.reason == unavailable && unlisted.contains(one.hospital)) || (one.reason == unchecked && silent.contains(one.hospital));
   });
 }

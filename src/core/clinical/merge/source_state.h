@@ -24,7 +24,11 @@ enum class SourceReason : std::uint8_t {
   no_consent,
   old_card,
   emergency_ended,
+  emergency_barred,
+  urgent_missing,   // In an emergency, the hospital has not answered, and no holder has given its excerpt.
   not_listed,
+  excerpt_partial,  // As `excerpt_only`, but the excerpt leaves out as many urgent records as the detail says.
+  excerpt_only,     // The chart has only the hospital's excerpt, which was current at the finding's time.
   earlier_keys,
   consent_paused,
   patient_left,
@@ -51,7 +55,7 @@ enum class SourceReason : std::uint8_t {
   unchecked,
   unread_parts,
   erased,
-  removed,
+  removed,  // The patient had removed the hospital, or had not added it yet, or was treated there under a temporary number.
   inherited_feed,
   index_outdated,
   without_allergies,
