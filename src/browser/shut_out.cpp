@@ -119,7 +119,7 @@ Report what_ends(const Wallet& wallet) {
 }
 
 void note_whether_signed_out(const Result<Report>& synced) {
-  if (synced || says_keys_are_replaced(synced.error())) set_flag(signed_out_file, !synced);
+  if (synced || synced.error().has_cause(Reject::name_replaced)) set_flag(signed_out_file, !synced);
 }
 
 void add_shut_out_standing(const Wallet& wallet, Report& standing) {

@@ -1,5 +1,6 @@
 #include "core/base/message.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace caduceus {
@@ -29,6 +30,22 @@ Message& Message::operator=(Message&& other) noexcept = default;
 Message::~Message() = default;
 
 Message Message::refused(Value what, Reject reason) { return {"{0}: {1}"_t, {std::move(what), of(reason)}}; }
+
+std::string_view Message::cause() const {
+  std::string_view last = reason;
+  for (const Value& value : values) {
+    const auto* const part = std::get_if<Message>(&value);
+    if (const std::string_view named = part == nullptr ? std::string_view() : part->cause(); !named.empty()) last = named;
+  }
+  return last;
+}
+
+bool Message::has_cause(Reject refused) const {
+  return reason == name(refused) || std::ranges::any_of(values, [&](const Value& value) {
+           const auto* const part = std::get_if<Message>(&value);
+           return part != nullptr && part->has_cause(refused);
+         });
+}
 
 Message& Message::operator+=(Value next) {
   if (english_of(next).empty()) return *this;

@@ -41,6 +41,11 @@ struct Message {
   // Says what was refused here, why, and what to do.
   [[nodiscard]] static Message refused(Value what, Reject reason);
 
+  // Returns the name of the last refusal among the parts, or nothing if no check and no peer has refused, as when a node is silent.
+  [[nodiscard]] std::string_view cause() const;
+  // Says whether any part is this refusal.
+  [[nodiscard]] bool has_cause(Reject refused) const;
+
   [[nodiscard]] bool empty() const { return message.empty(); }
   bool operator==(const Message& other) const { return message == other.message; }
   Message& operator+=(Value next);

@@ -22,6 +22,17 @@ TEST(wording, that_the_catalogue_lacks_stays_as_it_is) {
   }
 }
 
+TEST(message, knows_its_causes_by_its_parts_and_not_by_its_text) {
+  const Message two = Message::refused("a", Reject::truncated) + "; " + Message::refused("b", Reject::hospital_busy);
+  EXPECT_TRUE(two.has_cause(Reject::truncated));
+  EXPECT_FALSE(two.has_cause(Reject::too_long));
+  EXPECT_EQ(two.cause(), "hospital_busy");
+
+  const Message about_a_file("cannot read {0}"_t, {"letter (hospital_busy)"});
+  EXPECT_FALSE(about_a_file.has_cause(Reject::hospital_busy));
+  EXPECT_EQ(about_a_file.cause(), "");
+}
+
 TEST(message, keeps_its_parts_when_it_is_joined) {
   const Message first("cannot read {0}"_t, {"a"}), second = Message::of(Reject::truncated);
   const Message all = "h1: " + first + "; " + second;

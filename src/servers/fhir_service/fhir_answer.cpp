@@ -75,14 +75,7 @@ FhirRefusal refusal_of(std::string_view text, std::string_view reason) {
   return {meaning.status, std::string(meaning.code), one_line(text), std::string(reason), {}};
 }
 
-FhirRefusal refusal_of(Language language, const Failure& failure) {
-  const std::string_view text = failure.message;
-  const std::size_t open = text.rfind('('), close = text.find(')', std::min(open, text.size()));
-  const std::string_view last = close == std::string_view::npos ? std::string_view() : text.substr(open + 1, close - open - 1);
-  const bool is_reason =
-      last.find('_') != std::string_view::npos && last.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") == std::string_view::npos;
-  return refusal_of(in_words(language, failure), is_reason ? last : std::string_view());
-}
+FhirRefusal refusal_of(Language language, const Failure& failure) { return refusal_of(in_words(language, failure), failure.cause()); }
 
 FhirJson issue_of(Severity severity, const FhirRefusal& refusal) {
   constexpr std::array names{"error", "warning", "information"};

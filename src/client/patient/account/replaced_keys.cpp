@@ -37,7 +37,7 @@ Result<StartInvitation> ask_for_successor(Wallet& old, const Identity& hospital)
 Result<StartInvitation> ask_any_for_successor(Wallet& old) {
   TRY(const roles::Card card, old.card());
   auto first = ask_for_successor(old, card.relay);
-  if (first || says_keys_are_replaced(first.error())) return first;
+  if (first || first.error().has_cause(Reject::name_replaced)) return first;
   for (const Identity& hospital : pat::visited(old.step())) {
     if (hospital == card.relay) continue;
     if (auto other = ask_for_successor(old, hospital)) return other;
@@ -136,7 +136,7 @@ class KeyReplacer {
     const auto entries = read_access_log(old_, hospital);
     if (entries) {
       std::erase(state_.unread.items, hospital);
-    } else if (is_linked(hospital) && !says_keys_are_replaced(entries.error())) {
+    } else if (is_linked(hospital) && !entries.error().has_cause(Reject::name_replaced)) {
       add_once(state_.unread.items, hospital);
     }
   }
@@ -171,8 +171,6 @@ class KeyReplacer {
 };
 
 }  // namespace
-
-bool says_keys_are_replaced(const Failure& why) { return why.message.find(name(Reject::name_replaced)) != std::string::npos; }
 
 bool needs_enrolment(const std::filesystem::path& folder) {
   return !std::filesystem::exists(MemberFolder(folder).keystore()) || std::filesystem::exists(folder / successor_invitation);

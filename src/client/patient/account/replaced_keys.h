@@ -17,7 +17,4 @@ namespace caduceus {
 // still needed. Errors: both wallets are one patient's, or of two networks.
 [[nodiscard]] Result<Report> replace_keys(Wallet& old, Wallet& wallet);
 
-// Says whether something failed because a hospital knows the wallet's keys as replaced.
-[[nodiscard]] bool says_keys_are_replaced(const Failure& why);
-
 }  // namespace caduceus

@@ -16,7 +16,7 @@ bool send_leave_choice(Wallet& wallet, roles::WriteSet& step, const Identity& ho
   roles::Leave request{self.identity(), hospital, choice};
   request.signature = sign(self.ppub, self.keys.signing, roles::Leave::purpose, signed_part(request), wallet.rng());
   const auto standing = wallet.hospitals().ask(hospital, request);
-  const bool is_refused = !standing && standing.error().message.find(name(Reject::leave_represented)) != std::string::npos;
+  const bool is_refused = !standing && standing.error().has_cause(Reject::leave_represented);
   const bool is_settled = is_refused || standing.has_value();
   if (standing) pat::take_standing(step, hospital, *standing);
   if (standing && step.has_under(pat::visits, encode(hospital))) pat::compare_soon(step, hospital);

@@ -29,8 +29,6 @@ Result<roles::OwnEntry> verified_entry(Wallet& wallet, const Identity& hospital)
   return entry;
 }
 
-bool has_cause(const Failure& why, Reject reason) { return why.message.find(name(reason)) != std::string::npos; }
-
 bool is_entry_due(const roles::WriteSet& step, const Identity& hospital) {
   constexpr std::uint64_t minute = 60'000;
   const HeldEntry held = step.get(held_entries, hospital).value_or(HeldEntry{});
@@ -53,7 +51,7 @@ Result<void> fetch_own_entry(Wallet& wallet, const Identity& hospital) {
 
 void refresh_own_entries(Wallet& wallet, bool is_forced, const Result<void>& mail) {
   const bool knows_end = own_representation(wallet.step()).has_ended(wall_clock());
-  const bool is_news = !mail && has_cause(mail.error(), Reject::representation_ended) && !knows_end;
+  const bool is_news = !mail && mail.error().has_cause(Reject::representation_ended) && !knows_end;
   const std::vector<Identity> hospitals = roles::patient::visited(wallet.step());
   // The second pass shows the first hospitals what a later one has said.
   for (const bool asks_all : {is_forced || is_news, false}) {
