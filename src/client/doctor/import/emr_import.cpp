@@ -14,6 +14,7 @@
 #include "host/fhir/bundle.h"
 #include "host/fhir/resource.h"
 #include "host/formats/bulk_export.h"
+#include "host/formats/common/text_decoding.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
 
@@ -216,6 +217,7 @@ void EmrWords::declare(const Command& command) {
 }
 
 Result<void> EmrWords::check(std::size_t files) const {
+  TRY_VOID(formats::check_charset(charset));
   if (files > 1 && !title.empty()) return failure("--title applies to a single file, but {0} were given"_t, {std::to_string(files)});
   if (!date.empty() && !is_date(date)) return failure("--date {0} is not a date: write 2023, 2023-05 or 2023-05-17"_t, {one_line(date)});
   if (keywords.size() > most_keywords) return failure("a record can have at most {0} keywords"_t, {std::to_string(most_keywords)});
