@@ -114,7 +114,8 @@ wallet_unit(linked client
     account/leaving_commands sharing/offer_commands chart/record_list records/opaque_logs records/earlier_keys
     consent/consent_upkeep consent/following sharing/granting records/record_readings sharing/shared_list consent/sharing_offers
     audit/staff_activity records/error_reports chart/long_bundle chart/own_documents records/record_pages audit/continuing_access
-    account/patient_status records/patient_summary sync/patient_sync session/unwitnessed_choices account/patient_visit
+    account/patient_status records/patient_summary sync/sync_command
+    sync/patient_sync session/unwitnessed_choices account/patient_visit
     records/record_content records/record_history restore/recovered_wallet restore/recovery account/replaced_keys session/wallet
     session/wallet_backup consent/patient_proposal sync/notification_settings
   browser/ connection family password_change folder gateways med_batches module shut_out system unicode words

@@ -58,6 +58,7 @@ caduceus_library(patient_client
           patient/session/own_entry.cpp patient/session/leaving.cpp patient/consent/patient_proposal.cpp
           patient/sync/notification_settings.cpp patient/chart/patient_receipt.cpp patient/sharing/patient_requests.cpp
           patient/account/patient_status.cpp patient/records/patient_summary.cpp patient/records/patient_summary_document.cpp
+          patient/sync/sync_command.cpp
           patient/sync/patient_sync.cpp patient/session/unwitnessed_choices.cpp patient/account/patient_visit.cpp
           patient/records/record_content.cpp patient/audit/staff_activity.cpp patient/account/patient_privacy.cpp
           patient/consent/pending_erasures.cpp patient/records/opaque_logs.cpp
@@ -128,6 +129,7 @@ caduceus_library(hospital_client
           hospital/people/invitation_lists.cpp hospital/people/representatives.cpp hospital/people/standing_commands.cpp
           hospital/records/error_work_list.cpp hospital/status/feed_counts.cpp hospital/audit/hospital_disputes.cpp
           hospital/people/hospital_doctors.cpp hospital/session/hospital_folder.cpp hospital/people/hospital_invite.cpp
+          hospital/people/admission_commands.cpp
           hospital/session/staff_log_queue.cpp hospital/session/staff_logging.cpp hospital/audit/staff_log_search.cpp
           hospital/members/consortium_rules.cpp hospital/members/hospital_members.cpp hospital/status/hospital_status.cpp
           hospital/people/kept_licences.cpp hospital/members/peer_versions.cpp hospital/session/lost_periods.cpp

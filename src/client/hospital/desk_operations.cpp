@@ -46,7 +46,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_hiring(table);
   add_doctors(table);
   add_fingers(table);
-  table.push_back(invite_operation());
+  add_invite(table);
   add_hospital_status(of_node);
   add_access_log(of_node);
   add_log_search(of_node);

@@ -34,6 +34,7 @@ void add_identifier_systems(std::vector<Operation<Desk>>& table);
 void add_number_commands(std::vector<Operation<Desk>>& table);
 void add_orders(std::vector<Operation<Desk>>& table);
 void add_fingers(std::vector<Operation<Desk>>& table);
+void add_invite(std::vector<Operation<Desk>>& table);
 void add_invitations(std::vector<Operation<Desk>>& table);
 void add_hospital_directory(std::vector<Operation<Desk>>& table);
 void add_privacy_commands(std::vector<Operation<Desk>>& table);

@@ -58,9 +58,6 @@ struct MadeInvitation {
 // Returns a new patient's token and its expiry. The node has no code for it yet. REQUIRES: the desk has a node.
 [[nodiscard]] Result<std::pair<StartInvitation, Time>> new_patient_token(const Desk& desk);
 
-// The same as an operation.
-[[nodiscard]] Operation<Desk> invite_operation();
-
 // Invites and enrols one of the hospital's own service signers (docs/protocol.md §5). Of the hospital's secrets it uses
 // only the TLS key. Errors: as invite() and enrol_for_signing().
 [[nodiscard]] Result<AggregateKey> enrol_service_signer(const HospitalFolder& folder, const MemberSecrets& hospital,

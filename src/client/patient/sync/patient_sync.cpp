@@ -66,13 +66,6 @@ void load_ahead_of_mail(Wallet& wallet, std::uint64_t pages, Synced& synced) {
   }
 }
 
-// Says whether a check or a refusal caused the failure, as when a gateway changes frames. Mere silence has no such reason.
-bool has_named_reason(const Failure& why) {
-  return !why.reason.empty() || std::ranges::any_of(why.values, [](const Failure::Value& one) {
-    return std::holds_alternative<Failure>(one) && has_named_reason(std::get<Failure>(one));
-  });
-}
-
 Result<void> read_mail(Wallet& wallet, const SyncOptions& options, Synced& synced) {
   TRY(const Card card, wallet.card());
   const std::uint64_t pages = options.pages.value_or(UINT64_MAX);
@@ -96,7 +89,8 @@ Result<void> read_mail(Wallet& wallet, const SyncOptions& options, Synced& synce
   }
   if (mail.host != card.relay) {
     if (synced.letters > 0) fetch_names_from_fallback(wallet, mail.host);
-    if (has_named_reason(*mail.outage)) synced.troubles.push_back(*mail.outage);
+    // Mere silence has no cause, unlike a gateway that changes frames.
+    if (!mail.outage->cause().empty()) synced.troubles.push_back(*mail.outage);
     synced.troubles.insert(synced.troubles.begin(), Message("{0} is unavailable. Until it is back, your new messages come through {1}."_t,
                                                             {wallet.display_name(card.relay), wallet.display_name(mail.host)}));
     return {};
@@ -109,16 +103,6 @@ Result<void> read_mail(Wallet& wallet, const SyncOptions& options, Synced& synce
   if (mail.has_more) return {};
   wallet.hospitals().bind_key(card.relay, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
   return wallet.note_mail_read();
-}
-
-// A grant that expired long ago has ended by any hospital's clock.
-std::vector<pat::HeldGrant> unconfirmed_revocations(const WriteSet& step) {
-  constexpr std::uint64_t long_ago = 30ULL * 86'400'000;  // ms
-  std::vector<pat::HeldGrant> all;
-  for (pat::HeldGrant& grant : pat::grants_of(step, Time(std::max(wall_clock().value(), long_ago) - long_ago))) {
-    if (grant.revocation && !grant.revoked) all.push_back(std::move(grant));
-  }
-  return all;
 }
 
 void send_revocations(Wallet& wallet, std::vector<Message>& troubles) {
@@ -175,6 +159,16 @@ void look_after_disputes(Wallet& wallet, bool is_thorough, std::vector<Message>&
 }
 
 }  // namespace
+
+// A grant that expired long ago has ended by any hospital's clock.
+std::vector<pat::HeldGrant> unconfirmed_revocations(const WriteSet& step) {
+  constexpr std::uint64_t long_ago = 30ULL * 86'400'000;  // ms
+  std::vector<pat::HeldGrant> all;
+  for (pat::HeldGrant& grant : pat::grants_of(step, Time(std::max(wall_clock().value(), long_ago) - long_ago))) {
+    if (grant.revocation && !grant.revoked) all.push_back(std::move(grant));
+  }
+  return all;
+}
 
 void send_letters(Wallet& wallet, std::vector<Message>& troubles) {
   const auto posted = wallet.post().send();
@@ -272,128 +266,6 @@ bool say_enrol_again(const Wallet& wallet, Report& report) {
             "Please set up emergency access again: the hospitals now guard your scan together, so that none of them can guess or use it alone. Use another finger or your other eye, since the old lock could still reveal the one that you used."_t))
         .say(wallet.say("caduceus patient biometrics enrol --dir {0} --scan FILE --holder HOSPITAL"_t, {wallet.folder().string()}));
   return is_asked;
-}
-
-namespace {
-
-// The keyslot travels in the recovery backup, with the state of its index. An empty backup says that its code was cancelled.
-Result<void> fetch_newer_backup(Wallet& wallet) {
-  constexpr std::uint64_t pause = 30'000;  // ms
-  const bool is_behind = pat::lacks_keyslot_of_other_device(wallet.step()) || pat::lacks_newest_code(wallet.step());
-  if (!is_behind || distance(wallet.backup_fetched, wall_clock()) < pause) return {};
-  wallet.backup_fetched = wall_clock();
-  return catch_up(wallet);
-}
-
-// Sees where her records stand on MED, and puts them into her index, if she has one.
-void look_after_records(Wallet& wallet, std::vector<Message>& troubles) {
-  note(troubles, fetch_newer_backup(wallet));
-  const bool has_index = pat::vault_of(wallet.step()) && !pat::is_account_closed(wallet.step());
-  const auto update = [&] { return bring_index_up_to_date(wallet, std::chrono::seconds(0)); };
-  const auto done = has_index ? follow_other_devices(wallet).and_then(update) : look_at_records(wallet);
-  if (!done)
-    troubles.push_back(Message(has_index ? "your emergency index is not up to date yet: {0}"_t
-                                         : "the status of your records on the chain could not be looked up: {0}"_t,
-                               {done.error()}));
-  for (const Failure& lie : wallet.med().lies()) troubles.push_back(lie);
-}
-
-struct PatientSyncOutput {
-  std::size_t letters = 0, refused = 0, records = 0, accesses = 0, replies = 0, questions = 0;
-  Flattened<WalletStanding> standing{};
-  Omittable<Flattened<EmergencySetupOutput>> setup{};
-  bool enrol_again = false;
-  std::string directory{};  // changes when a name does
-  std::uint64_t replica = 0;  // changes when any device changes what they share
-  std::size_t checked_grants = 0, derived_again = 0, link_changes = 0;
-  std::size_t records_waiting = 0;
-  bool loading = false;  // the next round will bring more
-  Omittable<std::uint64_t> rows_read{}, commits{};
-  Omittable<EarlierKeysOutput> earlier_keys{};
-  std::vector<OwnStanding> standings{};
-  CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, standing, setup, enrol_again, directory,
-                replica, checked_grants, derived_again, link_changes, records_waiting, loading, rows_read, commits, earlier_keys,
-                standings);
-};
-
-// Counts what changes without a letter: a page asks again when a round has another report than the one before.
-WalletStanding count_standing(const WriteSet& step) {
-  WalletStanding output;
-  const auto records = pat::records_of(step);
-  const auto anchored = std::ranges::count_if(records, [](const pat::HeldRecord& one) { return one.on_med && one.on_med->is_final; });
-  for (const Identity& hospital : pat::visited(step)) {
-    for (const Exclusion& one : pat::exclusions_to_tell(step, hospital))
-      ++(pat::is_about_emergencies(step, one) ? output.unconfirmed_exclusions : output.unconfirmed_sharing);
-  }
-  for (const pat::GrantView& one : pat::open_grants(step, wall_clock())) {
-    if (awaits_delivery(step, one)) ++output.unconfirmed_sharing;
-  }
-  output.anchored = static_cast<std::size_t>(anchored);
-  output.not_in_index = pat::count_outside_index(step);
-  output.stranded_records = pat::count_stranded(step);
-  output.unsent = pat::letters_to_send(step).size() + count_unsent_reports(step);
-  output.being_revoked = unconfirmed_revocations(step).size();
-  return output;
-}
-
-struct PatientSyncInput {
-  std::string device;
-  std::optional<std::uint64_t> pages;
-  bool has_statistics = false;
-
-  void declare(const Command& command) {
-    command.add_option("--device", device, "This device's name in the list of your devices"_t);
-    command.add_flag("--stats", has_statistics, "With --json, also count the rows that the round reads, and its commits"_t);
-    command.add_option("--batches", pages, "Load at most this many batches of records from each hospital, the most important first"_t)
-        .positive();
-  }
-};
-
-Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncInput& input) {
-  const RecordsClient::Sparing sparing(wallet.hospitals());
-  const TableFolder::Work before = wallet.work();
-  TRY_VOID(note_device(wallet, input.device));
-  TRY(Synced synced, sync(wallet, {std::exchange(wallet.is_first_round, false), input.pages}));
-  wallet.is_first_round = synced.is_first_page;
-  const pat::LoadingState loading = pat::loading_state(wallet.step());
-  wallet.is_round_short = input.pages.has_value();
-  if (!synced.is_first_page) look_after_records(wallet, synced.troubles);
-  wallet.is_round_short = false;
-  Reported<PatientSyncOutput> report({synced.letters, synced.refused, synced.records, synced.accesses, synced.replies, synced.questions});
-  report.say(wallet.say("messages read"_t), synced.letters)
-      .say(wallet.say("messages rejected"_t), synced.refused)
-      .say(wallet.say("new records"_t), synced.records)
-      .say(wallet.say("new entries on who read your records"_t), synced.accesses)
-      .say(wallet.say("answers from hospitals"_t), synced.replies)
-      .say(wallet.say("requests waiting for you"_t), synced.questions);
-  report.output.checked_grants = synced.checked_grants;
-  report.output.link_changes = synced.link_changes;
-  report.output.derived_again = synced.derived_again;
-  report.output.records_waiting = loading.waiting;
-  report.output.loading = loading.is_loading || synced.is_first_page || synced.has_more_mail;
-  if (loading.waiting > 0) report.say(wallet.say(loading_notice(wallet.step())));
-  if (wallet.has_changed(wallet.last_round.standing_at)) wallet.last_round.standing = count_standing(wallet.step());
-  report.output.standing = wallet.last_round.standing;
-  report.output.replica = pat::replica_cursor_of(wallet.step()).number;
-  if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
-  report.output.earlier_keys = say_earlier_keys(wallet, report);
-  report.output.standings = say_standings(wallet, report);
-  report.output.enrol_again = say_enrol_again(wallet, report);
-  report.output.directory = held_names(wallet.step()).version();
-  if (input.has_statistics) {
-    report.output.rows_read = wallet.work().rows_read - before.rows_read;
-    report.output.commits = wallet.work().commits - before.commits;
-  }
-  report.troubles = std::move(synced.troubles);
-  return report;
-}
-
-}  // namespace
-
-Result<Report> sync_round(Wallet& wallet) { return untyped(wallet.language(), run_sync(wallet, {})); }
-
-void add_sync(std::vector<Operation<Wallet>>& table) {
-  table.push_back(operation(Effect::writes, "sync", "Receive and send pending messages"_t, "patient sync --dir pat-a --json", run_sync));
 }
 
 Result<void> send_disputed_records(Wallet& wallet, const roles::patient::HeldDispute& dispute) {

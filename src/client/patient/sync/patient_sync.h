@@ -12,6 +12,8 @@ namespace caduceus {
 // Sends the letters in the outbox to their readers' relays. A letter that its reader cannot collect yet is a
 // trouble. Then the other devices learn of what has changed.
 void send_letters(Wallet& wallet, std::vector<Message>& troubles);
+// Returns the grants whose revocation no hospital has confirmed yet.
+[[nodiscard]] std::vector<roles::patient::HeldGrant> unconfirmed_revocations(const roles::WriteSet& step);
 // Sends a revocation to its hospital, which has it on disk when this returns.
 [[nodiscard]] Result<void> send_revocation(Wallet& wallet, const roles::patient::PolicyId& id, const roles::RevokeGrant& revocation);
 // Sends a dispute's words to the hospital that backed the disputed request.
