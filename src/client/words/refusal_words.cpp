@@ -218,6 +218,8 @@ constexpr auto refusal_sentences = std::to_array<RefusalWords>({
     {"emergency_marks",
      "this emergency access is not valid here, for example because the patient has changed their card or fingerprints: open the records again with the current card or a fingerprint"_t},
     {"emergency_limit", "this hospital has reached its daily limit for unlocking this patient's index: ask another hospital"_t},
+    {"excerpt_unknown",
+     "this hospital has no copy of the other hospital's urgent records for this patient: try again when that hospital answers"_t},
     {"backing_unconfirmed", "your hospital requires your PIN for each emergency: try again and enter it"_t},
     {"backing_limit", "you have reached your daily limit of emergency accesses: ask a colleague, or your hospital"_t},
     {"backing_unknown", "your hospital is no longer waiting for this emergency request: start emergency access again"_t},

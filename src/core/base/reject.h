@@ -364,7 +364,8 @@
   X(keystore_parameters, "Argon2id parameters outside the accepted range")                                        \
   X(keystore_passphrase, "wrong passphrase, or the keystore was changed")                                         \
   X(program_outdated, "this program is too old for this hospital: upgrade it to 0.4.0 or later")                  \
-  X(document_charset, "an export with text that is not UTF-8, and whose character set is missing or wrong")
+  X(document_charset, "an export with text that is not UTF-8, and whose character set is missing or wrong")       \
+  X(excerpt_unknown, "no excerpt of this hospital for this patient and keyslot")
 
 namespace caduceus {
 

@@ -1,7 +1,7 @@
 caduceus_library(roles
   HEADERS access_log.h author_request.h catalogue_request.h consent_request.h derived_random.h people/desk_code.h records/desk_notice.h
           people/directory.h people/directory_excerpt.h emergency/emergency_reasons.h emergency/emergency_right.h people/endpoints.h
-          records/error_report.h emergency/exclusion.h grant_messages.h health_link.h storage/hospital_base_tables.h
+          records/error_report.h emergency/exclusion.h excerpt.h grant_messages.h health_link.h storage/hospital_base_tables.h
           records/hospital_condition.h emergency/index_entries.h letter.h logged_entry.h storage/long_value.h emergency/lookup.h
           records/lost_period.h mailbox.h people/newcomer.h outbox.h records/patient_document.h people/patient_name.h
           people/patient_standing.h people/profession.h records/record_hold.h people/record_numbers.h records/record_origin.h
@@ -10,7 +10,7 @@ caduceus_library(roles
           messages/audit.h messages/consent.h messages/emergency.h messages/envelopes.h messages/lifecycle.h messages/mail.h
           messages/members.h messages/patients.h messages/records.h messages/request_list.h messages/restore.h messages/state.h
   SOURCES access_log.cpp author_request.cpp catalogue_request.cpp people/desk_code.cpp people/directory.cpp people/directory_excerpt.cpp
-          emergency/emergency_right.cpp people/endpoints.cpp emergency/exclusion.cpp grant_messages.cpp health_link.cpp
+          emergency/emergency_right.cpp people/endpoints.cpp emergency/exclusion.cpp excerpt.cpp grant_messages.cpp health_link.cpp
           emergency/index_entries.cpp letter.cpp emergency/lookup.cpp mailbox.cpp people/newcomer.cpp outbox.cpp people/profession.cpp
           people/record_numbers.cpp records/record_origin.cpp records/record_status.cpp replica.cpp people/representation.cpp
           emergency/scan_codes.cpp sealed_backup.cpp storage/tables.cpp emergency/vault_slots.cpp

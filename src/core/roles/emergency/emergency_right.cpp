@@ -29,9 +29,8 @@ SecretKey handover_token(const SecretKey& token, const HandoverChain& chain) {
   return derived;
 }
 
-Checked<VerifiedEmergency> verify_emergency_right(const G1& ppub, const Identity& self, const EmergencyRight& right,
-                                                  const EmergencyView& view, const std::optional<CommittedEmergency>& original,
-                                                  const InitialFactors* link, std::span<const Bytes32> slots) {
+Checked<Time> verify_emergency_request(const G1& ppub, const Identity& self, const EmergencyRight& right, const EmergencyView& view,
+                                       const std::optional<CommittedEmergency>& original) {
   const EmergencyRequest& request = right.request;
   if (request.kind != EmergencyKind::open) return reject(Reject::emergency_kind);
   TRY_VOID(check_committed(self, request, view, emergency_right_life));
@@ -40,12 +39,22 @@ Checked<VerifiedEmergency> verify_emergency_right(const G1& ppub, const Identity
   if (view.now >= until) return reject(Reject::emergency_expired);
   TRY_VOID(verify_licence(ppub, view.licence_issuer, request.licence, view.now));
   TRY_VOID(caduceus::verify(ppub, view.doctor, request));
+  return until;
+}
+
+bool is_proved_by(const EmergencyRight& right, const SecretKey& token) {
+  const SecretKey own = right.handover ? handover_token(token, *right.handover) : token.copy();
+  return declassify(equal_in_constant_time(right.proof, list_proof(own, right.request))) != 0;
+}
+
+Checked<VerifiedEmergency> verify_emergency_right(const G1& ppub, const Identity& self, const EmergencyRight& right,
+                                                  const EmergencyView& view, const std::optional<CommittedEmergency>& original,
+                                                  const InitialFactors* link, std::span<const Bytes32> slots) {
+  TRY(const Time until, verify_emergency_request(ppub, self, right, view, original));
   // An unknown patient gets the answer that a wrong token does (R22).
   if (link == nullptr) return reject(Reject::emergency_marks);
   for (const Bytes32& slot : slots) {
-    SecretKey token = list_token(*link, slot);
-    if (right.handover) token = handover_token(token, *right.handover);
-    if (declassify(equal_in_constant_time(right.proof, list_proof(token, request))) != 0) return VerifiedEmergency{slot, until};
+    if (is_proved_by(right, list_token(*link, slot))) return VerifiedEmergency{slot, until};
   }
   return reject(Reject::emergency_marks);
 }

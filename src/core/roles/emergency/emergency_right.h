@@ -32,6 +32,12 @@ struct EmergencyRight {
   static auto fields(auto& self, auto visit) { return visit(self.request, self.proof, self.handover); }
 };
 
+// Verifies all of the right but its proof, and returns when it ends. Errors: as verify_emergency_right(), without emergency_marks.
+[[nodiscard]] Checked<Time> verify_emergency_request(const G1& ppub, const Identity& self, const EmergencyRight& right,
+                                                     const EmergencyView& view, const std::optional<CommittedEmergency>& original);
+// Checks the proof under τ_A or an excerpt's σ_A, from which it derives a colleague's token.
+[[nodiscard]] bool is_proved_by(const EmergencyRight& right, const SecretKey& token);
+
 struct VerifiedEmergency {
   Bytes32 slot{};  // H(Keyslot), under which the proof was made
   Time until{};

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/emergency/vault_slots.h"
+#include "core/roles/excerpt.h"
 #include "core/roles/letter.h"
 #include "core/roles/messages/state.h"
 
@@ -123,6 +124,55 @@ struct LookUp {
   EmergencyRequest request;  // of kind "open", about sought_by() the handle
   static auto fields(auto& self, auto visit) { return visit(self.request); }
 };
+
+// Returns the changes to a hospital's list of excerpts after this number. Only that hospital and its present holders get the changes.
+struct AskExcerptChanges {
+  Identity hospital{};
+  std::uint64_t after = 0;
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.after); }
+};
+
+struct ExcerptChanges {
+  static constexpr std::size_t most = 1024, most_bytes = 768U << 10U;
+
+  List<ListedChange, most> changes{};  // in the order of their numbers
+  std::uint64_t newest = 0;  // the highest number in the list
+  Time as_of{};  // the list, up to `newest`, has every change that was made to a file before this time
+  static auto fields(auto& self, auto visit) { return visit(self.changes, self.newest, self.as_of); }
+};
+
+// Asks a holder for the urgent records of a hospital that does not answer.
+struct AskExcerpt {
+  Identity hospital{};  // that stores the records
+  Bytes32 locator{};  // excerpt_locator()
+  std::uint64_t known = 0;  // the number of the change that the reader has
+  EmergencyRight right{};  // addressed to the holder, with a proof under the excerpt's token
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.locator, self.known, self.right); }
+};
+
+struct ExcerptReply {
+  std::optional<ExcerptChange> change{};  // if it is newer than the reader's
+  Time as_of{};
+  static auto fields(auto& self, auto visit) { return visit(self.change, self.as_of); }
+};
+
+// Returns the reads of the caller's excerpts that this holder has served after this time.
+struct AskExcerptReads {
+  Time after{};
+  static auto fields(auto& self, auto visit) { return visit(self.after); }
+};
+
+struct ExcerptRead {
+  TransactionHash htxu{};
+  Identity doctor{};
+  Identity hospital{};  // whose excerpt was read
+  Time time{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.htxu, self.doctor, self.hospital, self.time); }
+  friend bool operator==(const ExcerptRead&, const ExcerptRead&) = default;
+};
+constexpr std::size_t most_excerpt_reads = 1024;
+using ExcerptReads = List<ExcerptRead, most_excerpt_reads>;  // the oldest first
 
 // Has the hospital submit these calls to MED until they are final. The last one names a keyslot that the hospital has.
 struct KeepCalls {

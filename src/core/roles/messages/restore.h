@@ -2,6 +2,7 @@
 // §16).
 #pragma once
 
+#include "core/roles/excerpt.h"
 #include "core/roles/messages/patients.h"
 
 namespace caduceus::roles {
@@ -111,6 +112,14 @@ using HandOverPatient = FromHospital<HandedPatient>;
 using HandOverAbsentRecord = FromHospital<AbsentRecord>;
 // Tells the successor of a period in which records were lost, if a TakeOver has named the caller.
 using HandOverLostPeriod = FromHospital<LostPeriod>;
+
+// Gives the successor the keys of an excerpt, so that it can keep that excerpt current, if a TakeOver has named the caller.
+struct HandOverExcerpt {
+  ExcerptName name{};
+  ExcerptKeys keys{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.keys); }
+};
 
 // A name that a member has retired on another hospital's word alone.
 struct NoticedRetirement {
