@@ -220,6 +220,7 @@ constexpr auto refusal_sentences = std::to_array<RefusalWords>({
     {"emergency_limit", "this hospital has reached its daily limit for unlocking this patient's index: ask another hospital"_t},
     {"excerpt_unknown",
      "this hospital has no copy of the other hospital's urgent records for this patient: try again when that hospital answers"_t},
+    {"emergency_barred", "the patient has reported an emergency access, so you cannot use this one: a colleague can unlock the records"_t},
     {"backing_unconfirmed", "your hospital requires your PIN for each emergency: try again and enter it"_t},
     {"backing_limit", "you have reached your daily limit of emergency accesses: ask a colleague, or your hospital"_t},
     {"backing_unknown", "your hospital is no longer waiting for this emergency request: start emergency access again"_t},

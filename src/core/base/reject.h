@@ -365,7 +365,8 @@
   X(keystore_passphrase, "wrong passphrase, or the keystore was changed")                                         \
   X(program_outdated, "this program is too old for this hospital: upgrade it to 0.4.0 or later")                  \
   X(document_charset, "an export with text that is not UTF-8, and whose character set is missing or wrong")       \
-  X(excerpt_unknown, "no excerpt of this hospital for this patient and keyslot")
+  X(excerpt_unknown, "no excerpt of this hospital for this patient and keyslot")                                  \
+  X(emergency_barred, "the patient has ended this doctor's emergency access")
 
 namespace caduceus {
 

@@ -5,7 +5,7 @@ caduceus_library(roles
           records/hospital_condition.h emergency/index_entries.h letter.h logged_entry.h storage/long_value.h emergency/lookup.h
           records/lost_period.h mailbox.h people/newcomer.h outbox.h records/patient_document.h people/patient_name.h
           people/patient_standing.h people/profession.h records/record_hold.h people/record_numbers.h records/record_origin.h
-          records/record_status.h replica.h people/representation.h storage/row_format.h emergency/scan_codes.h sealed_backup.h
+          records/record_status.h replica.h people/representation.h storage/row_format.h emergency/scan_codes.h emergency/bar.h sealed_backup.h
           people/staff_actor.h storage/store_format.h storage/table_declaration.h storage/tables.h emergency/vault_slots.h
           messages/audit.h messages/consent.h messages/emergency.h messages/envelopes.h messages/lifecycle.h messages/mail.h
           messages/members.h messages/patients.h messages/records.h messages/request_list.h messages/restore.h messages/state.h
@@ -21,7 +21,7 @@ caduceus_library(roles
 caduceus_library(hospital_roles
   HEADERS hospital/state/console_page.h hospital/state/counts.h hospital/state/emergency_rows.h hospital/state/endings.h
           hospital/state/known_rights.h hospital/state/name_changes.h hospital/state/patient_rows.h hospital/state/plain_handlers.h
-          hospital/state/tables.h
+          hospital/state/tables.h hospital/state/bars.h
           hospital/mail/notices.h hospital/mail/notification_addresses.h hospital/mail/notifications.h
           hospital/members/directories.h hospital/members/hospital_enrolment.h hospital/members/hospital_shares.h
           hospital/members/professions.h
@@ -49,7 +49,7 @@ caduceus_library(hospital_roles
           hospital/lifecycle/senders.h hospital/lifecycle/staff_activity.h hospital/lifecycle/standings.h
           hospital/restore/endings_journal.h hospital/restore/handed_patients.h hospital/restore/later_endings.h hospital/restore/progress.h
           hospital/restore/repeated_erasures.h
-  SOURCES hospital/state/endings.cpp hospital/state/name_changes.cpp hospital/state/patient_rows.cpp
+  SOURCES hospital/state/bars.cpp hospital/state/endings.cpp hospital/state/name_changes.cpp hospital/state/patient_rows.cpp
           hospital/mail/notices.cpp hospital/mail/notification_addresses.cpp hospital/mail/notifications.cpp
           hospital/members/directories.cpp hospital/members/hospital_enrolment.cpp hospital/members/hospital_shares.cpp
           hospital/members/professions.cpp

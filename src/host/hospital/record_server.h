@@ -167,7 +167,7 @@ class RecordServer final : public TransportEvents {
   RecordConsents consents_{*context_, analyses_, endings_};
   RecordLinks links_{*context_, endings_};
   RecordBackings backings_{*context_};
-  RecordSlots slots_{*context_};
+  RecordSlots slots_{*context_, endings_};
   RecordComparisons comparisons_{*context_, slots_, letters_};
   RecordCalls calls_{*context_};
   RecordLookups lookups_{*context_, letters_};

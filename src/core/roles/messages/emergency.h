@@ -2,6 +2,7 @@
 // fingerprint, and lookups (docs/protocol.md §7 and §13).
 #pragma once
 
+#include "core/roles/emergency/bar.h"
 #include "core/roles/emergency/vault_slots.h"
 #include "core/roles/excerpt.h"
 #include "core/roles/letter.h"
@@ -117,6 +118,19 @@ struct SetChoices {
   EmergencyChoices choices;
   Signature signature;  // the patient's, of the choices
   static auto fields(auto& self, auto visit) { return visit(self.card, self.choices, self.signature); }
+};
+
+// Tells a member which doctors the patient has barred from emergency access, and which bars are lifted. The answer has all bars that the
+// member keeps for the patient.
+struct SetBars {
+  static constexpr std::string_view purpose = "bars";
+
+  Card card;
+  Bars bars;
+  Signature signature;  // the patient's, of signed_bytes()
+
+  [[nodiscard]] Bytes signed_bytes() const { return encode(std::pair(card.patient.identity, bars)); }
+  static auto fields(auto& self, auto visit) { return visit(self.card, self.bars, self.signature); }
 };
 
 // Finds the patients who have chosen to be found by a handle, such as a name and birth date.

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/mail/notifications.h"
 #include "core/roles/hospital/members/hospital_shares.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
+#include "core/roles/hospital/state/bars.h"
 #include "core/roles/hospital/state/emergency_rows.h"
 #include "host/hospital/audit/record_admin.h"
 #include "host/hospital/consent/record_access.h"
@@ -117,6 +118,17 @@ void RecordSlots::on(const RecordCall& call, const roles::SetChoices& set) {
   take(call, std::make_shared<Arrival>(Arrival{call.caller, set.card, std::nullopt, check_signatures, {}, choices}));
 }
 
+void RecordSlots::on(const RecordCall& call, const roles::SetBars& set) {
+  if (set.card.patient.identity != call.caller) return context_.refuse(call, Reject::caller_other);
+  const auto check_signatures = [this, set]() -> Checked<void> {
+    TRY_VOID(roles::verify(context_.ppub(), set.card));
+    return verify(context_.ppub(), set.card.patient, roles::SetBars::purpose, set.signed_bytes(), set.signature);
+  };
+  const auto arrival = std::make_shared<Arrival>(Arrival{call.caller, set.card, std::nullopt, check_signatures});
+  arrival->bars = set.bars;
+  take(call, arrival);
+}
+
 void RecordSlots::on(const RecordCall& call, roles::BringSlot bring) {
   const auto view = emergency_view(context_, call.caller, bring.request);
   if (!view) return context_.refuse(call, view.error());
@@ -150,6 +162,7 @@ void RecordSlots::check(const RecordCall& call, const std::shared_ptr<Arrival>& 
   const auto& card = arrival->card;
   if (!registered || (card && patient_key_hash(arrival->patient, card->patient.public_point) != registered->key_hash))
     return context_.refuse(call, Reject::patient_unknown);
+  if (arrival->bars) return store_bars(call, *arrival->bars);
   if (!arrival->slot || arrival->is_verified) return store(call, *arrival);
   if (!card && std::ranges::count(context_.chains().keyslots_of(arrival->account), roles::hash_of_slot(*arrival->slot)) == 0)
     return context_.refuse(call, Reject::keyslot_other);
@@ -195,6 +208,14 @@ void RecordSlots::store(const RecordCall& call, const Arrival& arrival) {
     context_.answer(call, roles::Done{});
     watch();
   });
+}
+
+void RecordSlots::store_bars(const RecordCall& call, const roles::Bars& told) {
+  roles::WriteSet step = context_.step();
+  const auto changes = roles::set_bars(step, call.caller, told, context_.now());
+  if (!changes) return context_.refuse(call, changes.error());
+  if (*changes > 0 && !endings_.has_room_for(call.caller, *changes)) return context_.refuse(call, Reject::choice_limit);
+  endings_.acknowledge(call, step, roles::response_with(roles::bars_of(step, call.caller, context_.now())));
 }
 
 Checked<std::optional<VerificationKey>> RecordSlots::check_asker(const Identity& caller, const roles::AskSlot& ask) {

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/members/hospital_shares.h"
 #include "host/hospital/mail/record_letters.h"
 #include "host/hospital/state/daily_budget.h"
+#include "host/hospital/state/endings.h"
 #include "host/hospital/state/record_context.h"
 
 namespace caduceus {
@@ -34,13 +35,14 @@ class RecordSlots {
   static constexpr std::uint64_t most_given = 50;
   static constexpr std::uint64_t most_verified = 10;
 
-  explicit RecordSlots(RecordContext& context) : context_(context) {}
+  RecordSlots(RecordContext& context, RecordEndings& endings) : context_(context), endings_(endings) {}
 
   void on(RecordCall call, const roles::StoreKeyslot& request);
   // Ends for a patient that tokens count which are bound to no keyslot (R20).
   void on(RecordCall call, const roles::RetireTokens& retirement);
   void on(const RecordCall& call, roles::KeepSlot keep);
   void on(const RecordCall& call, const roles::SetChoices& set);
+  void on(const RecordCall& call, const roles::SetBars& set);
   void on(const RecordCall& call, roles::BringSlot bring);
   void on(const RecordCall& call, const roles::AskSlot& ask);
   // Removes older slots as MED comes to name the new ones, for as long as any is awaited.
@@ -63,6 +65,7 @@ class RecordSlots {
     Identity account{};
     std::optional<roles::EmergencyChoices> choices{};  // in the place of a slot
     bool is_verified = false;  // a doctor brings the slot that the tables refer to
+    std::optional<roles::Bars> bars{};  // in the place of a slot
   };
 
   std::shared_ptr<KeptSlot> remember(const Identity& patient, const Bytes32& slot, roles::EncodedSlot encoded);
@@ -70,6 +73,7 @@ class RecordSlots {
   void take(const RecordCall& call, const std::shared_ptr<Arrival>& arrival);
   void check(const RecordCall& call, const std::shared_ptr<Arrival>& arrival);
   void store(const RecordCall& call, const Arrival& arrival);
+  void store_bars(const RecordCall& call, const roles::Bars& told);
   // Returns the key of who licensed a doctor that asks for a slot, and nothing for the patient herself.
   [[nodiscard]] Checked<std::optional<VerificationKey>> check_asker(const Identity& caller, const roles::AskSlot& ask);
 
@@ -77,6 +81,7 @@ class RecordSlots {
   static constexpr std::size_t most_decoded = 8;
 
   RecordContext& context_;
+  RecordEndings& endings_;
   DailyBudget given_{most_given, most_callers};
   DailyBudget verified_{most_verified, most_callers};
   std::deque<std::pair<Bytes32, std::shared_ptr<KeptSlot>>> decoded_;  // the oldest first

@@ -23,7 +23,9 @@ class RecordEndings {
   // ended all the same, and the caller asks again. A hospital that can keep no journal yet answers when the step is on disk.
   void acknowledge(const RecordCall& call, const roles::WriteSet& step, roles::RecordResponse response);
   // Counts an ending that a patient asks for. Every member stores it for good, so a patient has only so many a day.
-  [[nodiscard]] bool has_room_for(const Identity& patient) { return budget_.take(to_string(patient), 1, context_.now()); }
+  [[nodiscard]] bool has_room_for(const Identity& patient, std::uint64_t endings = 1) {
+    return budget_.take(to_string(patient), endings, context_.now());
+  }
   // Destroys the keys and blobs of erased records. REQUIRES: they are in bodies_in_doubt, on disk.
   void destroy(const std::vector<Bytes32>& bodies);
 

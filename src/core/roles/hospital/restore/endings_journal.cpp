@@ -15,6 +15,7 @@
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/restore/repeated_erasures.h"
+#include "core/roles/hospital/state/bars.h"
 #include "core/roles/hospital/state/name_changes.h"
 
 namespace caduceus::roles {
@@ -65,6 +66,11 @@ struct EndingRepeater {
   void operator()(const ChoiceMade& ending) const {
     for (const Identity& name : {ending.patient, present_name(step, ending.patient)})
       static_cast<void>(keep_exclusion(step, name, ending.choice));
+  }
+
+  void operator()(const BarSet& ending) const {
+    for (const Identity& name : {ending.patient, present_name(step, ending.patient)})
+      static_cast<void>(keep_bar(step, name, ending.bar, now));
   }
 
   // The notice is read again, and brings the rest.

@@ -2,6 +2,7 @@
 // §16). The step that ends the right queues the Ending, and restore/endings_journal.h takes the queue to SUP.
 #pragma once
 
+#include "core/roles/emergency/bar.h"
 #include "core/roles/hospital/state/patient_rows.h"
 #include "core/roles/hospital/state/tables.h"
 
@@ -103,9 +104,16 @@ struct PaperEnrolled {
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.time, self.born); }
 };
+// A patient has barred a doctor, or has lifted that bar.
+struct BarSet {
+  Identity patient;
+  Bar bar;
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.bar); }
+};
 using Ending =
     std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet, ChoiceMade,
-                 ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged, LinkEnded, PaperEnrolled>;
+                 ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged, LinkEnded, PaperEnrolled, BarSet>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1

@@ -30,6 +30,7 @@
   X(31, hospital_restores, backed_up)          \
   X(32, lost_groups, backed_up)                \
   X(33, openings, backed_up)                   \
+  X(43, patients_bars, backed_up)              \
   X(34, retired_tokens, backed_up)             \
   X(35, doctor_backings, backed_up)            \
   X(35, confirmation_rule, backed_up)          \
