@@ -172,6 +172,7 @@ caduceus_library(records
           hospital/audit/disputes.h hospital/audit/record_admin.h
           hospital/consent/catalogues.h hospital/consent/consents.h hospital/consent/health_links.h hospital/consent/protocol_3_answers.h
           hospital/consent/record_access.h hospital/consent/record_answers.h
+          hospital/emergency/excerpt_copies.h hospital/emergency/excerpt_source.h
           hospital/emergency/keyslot_changes.h hospital/emergency/lookups.h hospital/emergency/record_backings.h
           hospital/emergency/record_vault.h
           hospital/lifecycle/migrations.h hospital/lifecycle/orders.h hospital/lifecycle/readmissions.h hospital/lifecycle/standings.h

@@ -7,6 +7,7 @@ caduceus_library(roles
           people/patient_standing.h people/profession.h records/record_hold.h people/record_numbers.h records/record_origin.h
           records/record_status.h replica.h people/representation.h storage/row_format.h emergency/scan_codes.h emergency/bar.h sealed_backup.h
           people/staff_actor.h storage/store_format.h storage/table_declaration.h storage/tables.h emergency/vault_slots.h
+          excerpt_holders.h
           messages/audit.h messages/consent.h messages/emergency.h messages/envelopes.h messages/lifecycle.h messages/mail.h
           messages/members.h messages/patients.h messages/records.h messages/request_list.h messages/restore.h messages/state.h
   SOURCES access_log.cpp author_request.cpp catalogue_request.cpp people/desk_code.cpp people/directory.cpp people/directory_excerpt.cpp
@@ -14,6 +15,7 @@ caduceus_library(roles
           emergency/index_entries.cpp letter.cpp emergency/lookup.cpp mailbox.cpp people/newcomer.cpp outbox.cpp people/profession.cpp
           people/record_numbers.cpp records/record_origin.cpp records/record_status.cpp replica.cpp people/representation.cpp
           emergency/scan_codes.cpp sealed_backup.cpp storage/tables.cpp emergency/vault_slots.cpp
+          excerpt_holders.cpp
           messages/audit.cpp messages/consent.cpp messages/emergency.cpp messages/envelopes.cpp messages/lifecycle.cpp messages/mail.cpp
           messages/records.cpp
   USES med sup clinical)
@@ -22,6 +24,7 @@ caduceus_library(hospital_roles
   HEADERS hospital/state/console_page.h hospital/state/counts.h hospital/state/emergency_rows.h hospital/state/endings.h
           hospital/state/known_rights.h hospital/state/name_changes.h hospital/state/patient_rows.h hospital/state/plain_handlers.h
           hospital/state/tables.h hospital/state/bars.h
+          hospital/state/excerpt_list.h
           hospital/mail/notices.h hospital/mail/notification_addresses.h hospital/mail/notifications.h
           hospital/members/directories.h hospital/members/hospital_enrolment.h hospital/members/hospital_shares.h
           hospital/members/professions.h
@@ -50,6 +53,7 @@ caduceus_library(hospital_roles
           hospital/restore/endings_journal.h hospital/restore/handed_patients.h hospital/restore/later_endings.h hospital/restore/progress.h
           hospital/restore/repeated_erasures.h
   SOURCES hospital/state/bars.cpp hospital/state/endings.cpp hospital/state/name_changes.cpp hospital/state/patient_rows.cpp
+          hospital/state/excerpt_list.cpp
           hospital/mail/notices.cpp hospital/mail/notification_addresses.cpp hospital/mail/notifications.cpp
           hospital/members/directories.cpp hospital/members/hospital_enrolment.cpp hospital/members/hospital_shares.cpp
           hospital/members/professions.cpp

@@ -29,10 +29,10 @@ consteval std::size_t place_of_service(std::tuple<Services&...>* /*all*/) {
 }  // namespace
 
 auto RecordServer::services() {
-  return std::tie(keys_, letters_, notifications_, directories_, front_, renewals_, endpoints_, streams_, deliveries_, history_, pages_,
-                  erasures_, submissions_, intake_, visits_, front_desk_, new_keys_, successors_, backups_, admin_, disputes_, answers_,
-                  earlier_readers_, catalogues_, consents_, links_, backings_, slots_, comparisons_, calls_, lookups_, readmissions_,
-                  standings_, orders_, progress_, files_, checkpoints_, handovers_);
+  return std::tie(keys_, excerpt_source_, letters_, notifications_, directories_, front_, renewals_, endpoints_, streams_, deliveries_,
+                  history_, pages_, erasures_, submissions_, intake_, visits_, front_desk_, new_keys_, successors_, backups_, admin_,
+                  disputes_, answers_, earlier_readers_, catalogues_, consents_, links_, backings_, slots_, comparisons_, calls_, lookups_,
+                  readmissions_, standings_, orders_, progress_, files_, checkpoints_, handovers_);
 }
 
 template <class Request>
@@ -129,6 +129,7 @@ void RecordServer::start(Transport& transport) {
   answers_.start();
   catalogues_.start();
   links_.start();
+  excerpt_copies_.start();
   slots_.watch();
   calls_.watch();
   mover_.start();
@@ -172,6 +173,7 @@ void RecordServer::on_up(PeerId peer, const Caller& who) {
     letters_.connected(peer);
     directories_.connected(peer);
     new_keys_.connected(*identity, peer);
+    excerpt_copies_.connected(*identity, peer);
   }
   context_->connected(*identity, peer);
   questions_.connected(peer);
@@ -186,6 +188,7 @@ void RecordServer::on_down(PeerId peer) {
     letters_.disconnected(peer);
     directories_.disconnected(peer);
     new_keys_.disconnected(caller->second->identity);
+    excerpt_copies_.disconnected(caller->second->identity);
   }
   callers_.erase(caller);
 }
@@ -276,6 +279,7 @@ void RecordServer::hear(PeerId from, const Bytes& frame) {
   front_.on_response(from, *response);
   directories_.on_response(from, *response);
   new_keys_.on_response(hospitals_.at(from.value() - 1), *response);
+  excerpt_copies_.on_response(hospitals_.at(from.value() - 1), *response);
 }
 
 }  // namespace caduceus

@@ -9,6 +9,7 @@
 #include "host/hospital/consent/health_links.h"
 #include "host/hospital/consent/protocol_3_answers.h"
 #include "host/hospital/consent/record_answers.h"
+#include "host/hospital/emergency/excerpt_source.h"
 #include "host/hospital/emergency/keyslot_changes.h"
 #include "host/hospital/emergency/lookups.h"
 #include "host/hospital/emergency/record_backings.h"
@@ -144,6 +145,8 @@ class RecordServer final : public TransportEvents {
   ShareKeeper shares_;
   RecordStreams streams_{*context_};
   RecordAnalyses analyses_{*context_};
+  ExcerptCopies excerpt_copies_{*context_};
+  ExcerptSource excerpt_source_{*context_, excerpt_copies_};
   RecordDeliveries deliveries_;
   RecordHistory history_{*context_, endings_};
   RecordPages pages_{*context_, analyses_};

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/consent/health_links.h"
 #include "core/roles/hospital/emergency/hospital_emergency.h"
 #include "core/roles/hospital/patients/hospital_sealed_backups.h"
+#include "core/roles/hospital/state/excerpt_list.h"
 #include "core/roles/hospital/state/tables.h"
 #include "core/roles/mailbox.h"
 #include "host/runtime/stored_value.h"
@@ -43,7 +44,7 @@ constexpr LongTable long_table(roles::Table<K, roles::LongValue<Value, Summary>>
 }
 
 constexpr std::array long_tables{long_table(roles::mail), long_table(roles::sealed_backups), long_table(roles::matching_slots),
-                                 long_table(roles::health_link_files)};
+                                 long_table(roles::health_link_files), long_table(roles::excerpt_changes)};
 
 const LongTable& long_table_of(const roles::LongRow& row) {
   const auto* const found = std::ranges::find(long_tables, row.first, &LongTable::id);

@@ -221,9 +221,9 @@ void RecordContext::settle_orders(const Identity& who) {
   if (!changes.writes().empty()) write(changes, [] {});
 }
 
-bool RecordContext::is_seated(const Identity& hospital) const {
-  return sup::seated_in(TrieDraft(chains_.sup().state()), seat_rules_).seat_of(hospital) != nullptr;
-}
+sup::Seated RecordContext::seated() const { return sup::seated_in(TrieDraft(chains_.sup().state()), seat_rules_); }
+
+bool RecordContext::is_seated(const Identity& hospital) const { return seated().seat_of(hospital) != nullptr; }
 
 Checked<VerificationKey> RecordContext::key_of(const Identity& identity) {
   TRY(roles::Party party, party_of(identity));

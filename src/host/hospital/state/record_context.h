@@ -316,6 +316,7 @@ class RecordContext {
   [[nodiscard]] Checked<roles::Party> party_of(const Identity& identity);
   // The caller is a doctor of this hospital, and not revoked. Reject::caller_other, doctor_revoked.
   [[nodiscard]] Checked<void> check_own_doctor(const Identity& caller) const;
+  [[nodiscard]] sup::Seated seated() const;
   [[nodiscard]] bool is_seated(const Identity& hospital) const;
   // A patient's visit, once it is active: decoding one takes as long as a pairing, so those used last are kept. Reject::visit_unknown.
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> visit_of(const Identity& patient);

@@ -43,6 +43,13 @@
   X(80, hidden_records, backed_up)             \
   X(81, journalled_erasures, backed_up)        \
   X(82, erasure_cutoff, backed_up)             \
+  X(83, excerpt_lists, backed_up)              \
+  X(84, excerpt_changes, backed_up)            \
+  X(85, excerpt_entries, backed_up)            \
+  X(86, excerpt_reads, backed_up)              \
+  X(89, read_excerpts, backed_up)              \
+  X(90, inherited_excerpts, backed_up)         \
+  X(91, due_inherited_excerpts, backed_up)     \
   X(87, damaged_records, backed_up)            \
   X(88, scrub_cursor, backed_up)               \
   X(50, orders, backed_up)                     \
