@@ -136,7 +136,8 @@ Result<void> Patient::publish(std::vector<Identity> holders) {
     pat::seen_on_med(calls, record.name(), pat::OnMed{mblock_hash(place->header), place->header.height, true});
   }
   std::vector<pat::RecordToIndex> entries;
-  for (pat::HeldRecord& record : pat::records_to_index(calls)) entries.push_back({std::move(record), {"asthma"}});
+  for (pat::HeldRecord& record : pat::records_to_index(calls))
+    entries.push_back({std::move(record), clinical::bit_of(clinical::Topic::problems)});
   const NetworkId net = consortium_.genesis.network();
   const auto added = pat::add_calls(calls, {net, known().account}, 0, entries, med::PoolLimits{}.account_calls, random_);
   CHECK(added.has_value());

@@ -85,7 +85,7 @@ wallet_unit(core clinical
     lines/chart_building lines/diagnoses merge/record_days merge/visits show/visit_rows
     read/medicine_words lines/products lines/medicine_history lines/omissions lines/medicine_list
     lines/merging merge/allergens read/elements merge/line_groups merge/links text/names read/ranges select/ranking
-    merge/replaced_documents merge/reports merge/scopes merge/stops lines/summary merge/unconfirmed lines/ageing read/original
+    merge/replaced_documents merge/reports merge/scopes merge/stops lines/summary lines/ageing read/original
     text/units read/common_tests lines/test_identity lines/series show/graph_points
     merge/patient_statements read/person show/presentation merge/record_findings show/record_heading show/record_view merge/source_state
     text/base64 text/charset text/frozen_charset text/code_status read/mentions show/plain_names select/search select/proposal
@@ -108,7 +108,7 @@ wallet_unit(linked client
   client/patient/ records/access_logs account/desk_code session/own_entry session/leaving session/wallet_names account/patient_privacy
     consent/pending_erasures
   client/patient/ audit/access_report emergency/emergency_choices emergency/emergency_index emergency/emergency_setup
-    records/index_medicines emergency/index_order emergency/slot_holders chart/patient_marks records/own_records audit/patient_dispute
+    emergency/index_order emergency/slot_holders chart/patient_marks records/own_records audit/patient_dispute
     sharing/patient_exclusions sharing/patient_grants chart/patient_receipt sharing/patient_requests session/devices session/askers
     records/hospital_linking session/incoming_mail chart/chart_commands account/device_list chart/error_report_commands
     account/leaving_commands sharing/offer_commands chart/record_list records/opaque_logs records/earlier_keys

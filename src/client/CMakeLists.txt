@@ -48,7 +48,7 @@ caduceus_library(patient_client
           patient/records/patient_summary.h patient/sync/patient_sync.h patient/session/unwitnessed_choices.h
           patient/records/record_history.h patient/restore/recovery.h patient/account/replaced_keys.h patient/session/wallet.h
           patient/session/wallet_backup.h patient/session/wallet_migrations.h patient/emergency/emergency_choices.h
-          patient/emergency/emergency_setup.h patient/records/index_medicines.h patient/emergency/index_order.h
+          patient/emergency/emergency_setup.h patient/emergency/index_order.h
           patient/emergency/slot_holders.h
   SOURCES patient/records/access_logs.cpp patient/audit/access_report.cpp patient/audit/continuing_access.cpp
           patient/emergency/emergency_index.cpp patient/records/own_records.cpp patient/emergency/patient_biometrics.cpp
@@ -72,7 +72,7 @@ caduceus_library(patient_client
           patient/sharing/card_details.cpp patient/restore/recovered_wallet.cpp patient/restore/recovery.cpp
           patient/account/replaced_keys.cpp patient/session/wallet.cpp patient/session/wallet_backup.cpp
           patient/sharing/patient_exclusions.cpp patient/records/record_history.cpp patient/emergency/emergency_choices.cpp
-          patient/emergency/emergency_setup.cpp patient/records/index_medicines.cpp patient/emergency/index_order.cpp
+          patient/emergency/emergency_setup.cpp patient/emergency/index_order.cpp
           patient/emergency/slot_holders.cpp
   USES operation scan_client directory_client patient_roles fhir formats nlohmann_json::nlohmann_json)
 

@@ -30,7 +30,8 @@ wallet_unit(tests tests
   core/chain/ committee_test
   core/trie/ merkle_tree_test rlp_test trie_node_test trie_proof_test vectors_trie_test
   core/roles/ access_log_test letter_test sealed_backup_test
-  core/roles/patient/ audit/patient_access_list_test patient_letters_test records/patient_records_test session/patient_test)
+  core/roles/patient/ audit/patient_access_list_test patient_letters_test session/patient_test
+  core/roles/ emergency/index_entries_test)
 
 # The curve's operations alone, for curve_test.mjs and `./dev bench phone`.
 function(curve_module name arithmetic)

@@ -161,12 +161,13 @@ void PatientNode::publish(Next next) {
 
 void PatientNode::write_entries(WriteSet& made, std::uint64_t first) {
   std::vector<pat::RecordToIndex> records;
-  for (pat::HeldRecord& record : pat::records_to_index(made)) records.push_back({std::move(record), {"asthma"}});
+  for (pat::HeldRecord& record : pat::records_to_index(made))
+    records.push_back({std::move(record), clinical::bit_of(clinical::Topic::problems)});
   for (pat::HeldRecord& record : pat::records_to_write_anew(made)) {
     const EntryId id = entry_id(pat::vault_of(made)->key, made.get(pat::indexed_records, record.htxm())->n);
     const auto there = cluster_.ledger().get(med::index_entry_key(account_.key.identity.name.value, id));
     CHECK(there.has_value());
-    records.push_back({std::move(record), {"asthma"}, decode<SealedEntry>(*there)->version + 1});
+    records.push_back({std::move(record), clinical::bit_of(clinical::Topic::problems), decode<SealedEntry>(*there)->version + 1});
   }
   const auto added = pat::add_calls(made, account_, first, records, 8, cluster_.kernel().rng());
   if (!added && added.error() != Reject::keyslot_unknown) {

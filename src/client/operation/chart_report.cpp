@@ -9,7 +9,6 @@
 #include "core/clinical/merge/patient_statements.h"
 #include "core/clinical/merge/reports.h"
 #include "core/clinical/merge/stops.h"
-#include "core/clinical/merge/unconfirmed.h"
 #include "core/clinical/show/plain_names.h"
 #include "core/clinical/show/record_heading.h"
 #include "core/clinical/text/base64.h"
@@ -104,12 +103,6 @@ std::vector<ChartLine> section_lines(const ChartPresenter& presenter, Section se
   for (const clinical::Line& line : presenter.chart().lines(section)) {
     if (!is_cut || line.is_on_summary || presenter.shown(line).tone == clinical::Tone::danger)
       all.push_back(chart_line(presenter, line, extent));
-  }
-  for (const Entry& entry : unconfirmed_entries(presenter.chart(), section)) {
-    all.push_back(entry_line(presenter.format(), shown_entry(presenter.format(), entry), presenter.chart().sources[entry.source]));
-    all.back().is_on_summary = true;
-    all.back().is_in_banner = section == Section::allergies;
-    if (section == Section::allergies) all.back().tone = clinical::Tone::danger;
   }
   return all;
 }
@@ -212,8 +205,6 @@ void say_section(const ChartPresenter& presenter, Section section, ChartExtent e
     if (!is_counted || entry.status == clinical::Status::not_done || is_active_order(entry) || entry.is_narrative)
       say_line(presenter, line, rows);
   }
-  for (const Entry& entry : unconfirmed_entries(presenter.chart(), section))
-    rows.push_back({"", entry.time, presenter.chart().sources[entry.source].name, one_line(shown_entry(presenter.format(), entry).text)});
   if (is_counted) {
     report.say(presenter.format().labelled(title, std::to_string(lines.size()))).say_in_columns(rows);
     return;

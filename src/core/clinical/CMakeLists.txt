@@ -5,7 +5,7 @@ caduceus_library(clinical
           show/record_heading.h read/record_origin.h select/search.h text/search_terms.h text/typed_date.h merge/allergens.h
           merge/line_groups.h merge/links.h text/names.h read/ranges.h select/rank.h select/ranking.h merge/replaced_documents.h
           lines/diagnoses.h merge/record_days.h merge/visits.h show/visit_rows.h
-          merge/reports.h merge/scopes.h merge/stops.h lines/summary.h merge/unconfirmed.h merge/chart.h text/dates.h read/dosage.h
+          merge/reports.h merge/scopes.h merge/stops.h lines/summary.h merge/chart.h text/dates.h read/dosage.h
           text/units.h read/common_tests.h lines/test_identity.h lines/series.h show/graph_points.h
           read/entry.h read/entry_reader.h text/format.h lines/merging.h read/person.h show/presentation.h
           read/record_status.h read/resources.h text/terminology.h text/value.h text/code_status.h select/proposal.h read/security_labels.h
@@ -17,7 +17,7 @@ caduceus_library(clinical
           show/record_heading.cpp select/search.cpp text/search_terms.cpp text/typed_date.cpp merge/allergens.cpp read/elements.cpp
           merge/line_groups.cpp merge/links.cpp text/names.cpp read/ranges.cpp select/ranking.cpp merge/replaced_documents.cpp
           lines/diagnoses.cpp merge/record_days.cpp merge/visits.cpp show/visit_rows.cpp
-          merge/reports.cpp merge/scopes.cpp merge/stops.cpp lines/summary.cpp merge/unconfirmed.cpp merge/chart.cpp text/dates.cpp
+          merge/reports.cpp merge/scopes.cpp merge/stops.cpp lines/summary.cpp merge/chart.cpp text/dates.cpp
           read/document_entries.cpp read/dosage.cpp read/entry.cpp read/finding_entries.cpp text/format.cpp read/medicine_entries.cpp
           text/units.cpp read/common_tests.cpp lines/test_identity.cpp lines/series.cpp show/graph_points.cpp
           lines/merging.cpp read/person.cpp show/presentation.cpp show/record_view.cpp read/resources.cpp
@@ -36,7 +36,7 @@ caduceus_test(clinical
           show/record_view_test.cpp merge/versions_test.cpp context_test.cpp select/ranking_test.cpp lines/summary_test.cpp
           merge/visits_test.cpp open_orders_test.cpp
           lines/series_test.cpp text/units_test.cpp
-          merge/unconfirmed_test.cpp merge/updates_test.cpp text/search_terms_test.cpp text/typed_date_test.cpp
+          merge/updates_test.cpp text/search_terms_test.cpp text/typed_date_test.cpp
           merge/patient_statements_test.cpp show/plain_names_test.cpp select/proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp
           timeline_test.cpp lines/ageing_test.cpp text/base64_test.cpp dangers_test.cpp merge/source_state_test.cpp
   USES clinical)

@@ -145,14 +145,15 @@ caduceus_test(roles
           hospital/consent/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/audit/patient_access_list_test.cpp
           patient/emergency/patient_index_test.cpp patient/replication_test.cpp patient/consent/consents_test.cpp
           patient/patient_letters_test.cpp patient/audit/patient_news_test.cpp patient/emergency/patient_matching_test.cpp
-          patient/records/patient_records_test.cpp patient/audit/emergency_scan_test.cpp patient/records/earlier_logs_test.cpp
+          patient/audit/emergency_scan_test.cpp patient/records/earlier_logs_test.cpp
           hospital/patients/retired_names_test.cpp catalogue_request_test.cpp doctor/records/vectors_catalogue_test.cpp
           hospital/members/professions_test.cpp
           hospital/members/dealing_cache_test.cpp hospital/members/quorum_settings_test.cpp hospital/restore/break_in_test.cpp hospital/anchored_blocks_test.cpp
           patient/account/patient_recovery_test.cpp patient/session/patient_test.cpp hospital/records/damaged_records_test.cpp
           hospital/records/hidden_records_test.cpp hospital/records/holds_test.cpp hospital/records/key_holders_test.cpp
           patient/records/late_records_test.cpp hospital/restore/endings_journal_test.cpp hospital/restore/progress_test.cpp
-          hospital/consent/health_links_test.cpp emergency/lookup_test.cpp consent_request_test.cpp emergency/scan_codes_test.cpp
+          hospital/consent/health_links_test.cpp emergency/lookup_test.cpp emergency/index_entries_test.cpp
+          consent_request_test.cpp emergency/scan_codes_test.cpp
           doctor/records/doctor_restore_test.cpp doctor/records/record_catalogue_test.cpp doctor/session/doctor_tables_test.cpp
           patient/session/patient_tables_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks nlohmann_json::nlohmann_json)

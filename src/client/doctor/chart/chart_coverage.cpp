@@ -5,9 +5,7 @@
 #include "client/directory/hospital_findings.h"
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
-#include "core/clinical/merge/unconfirmed.h"
 #include "core/clinical/select/topics.h"
-#include "core/clinical/text/names.h"
 #include "core/roles/records/record_origin.h"
 
 namespace caduceus {
@@ -82,16 +80,6 @@ void add_whole_chart_findings(std::vector<clinical::SourceFinding>& all, const r
     return row.is_inherited && !row.has_ended() && row.writer && roles::origin_of(*row.writer) == roles::RecordOrigin::system;
   };
   if (std::ranges::any_of(basis.records, is_cut_off)) add(SourceReason::inherited_feed);
-}
-
-// Returns the current medicines that an unread record names with another status, as in "(stopped) Warfarin".
-std::set<std::size_t> doubted_by_keywords(const clinical::Chart& chart) {
-  const auto drugs = clinical::unread_endings(chart);
-  std::set<std::size_t> all;
-  for (const clinical::Line& line : chart.lines(clinical::Section::medicines)) {
-    if (drugs.contains(clinical::drug_word(chart.entries[line.entry].name))) all.insert(line.entry);
-  }
-  return all;
 }
 
 // A letter has no entry that could carry a label, so these records are also named below the table of sources.
@@ -174,9 +162,7 @@ void add_hold_notes(clinical::Chart& chart, const roles::agent::ChartBasis& basi
 }
 
 void label_entries(clinical::Chart& chart, const roles::agent::ChartBasis& basis) {
-  std::set<std::size_t> doubted = doubted_by_keywords(chart);
-  for (const std::size_t i : roles::agent::outdated_entries(chart, basis)) doubted.insert(i);
-  for (const std::size_t i : doubted) {
+  for (const std::size_t i : roles::agent::outdated_entries(chart, basis)) {
     chart.entries[i].labels.push_back(say(chart.language, "may be outdated: ask the patient"_t));
     chart.entries[i].assessment = clinical::Assessment::doubtful;
   }

@@ -142,20 +142,6 @@ TEST_F(ChartCoverage, an_outdated_entry_says_so_itself_and_nowhere_else) {
   EXPECT_TRUE(clinical::ChartPresenter(chart).is_complete() && chart.patient_warnings.empty());
 }
 
-TEST_F(ChartCoverage, a_medicine_whose_stop_is_unread_may_be_outdated) {
-  basis.records.resize(2);
-  clinical::ChartInput input;
-  input.sources.resize(2);
-  input.sources[1].content = clinical::Content::not_fetched;
-  input.sources[1].keywords = {"(stopped) Warfarin"};
-  input.json_of = [](std::size_t /*source*/) {
-    return R"({"resourceType":"MedicationStatement","status":"active","medicationCodeableConcept":{"text":"Warfarin 5 mg"}})";
-  };
-  clinical::Chart chart = clinical::chart_of(input);
-  label_entries(chart, basis);
-  EXPECT_EQ(chart.entries.at(0).labels, clinical::Texts{"may be outdated: ask the patient"});
-}
-
 TEST_F(ChartCoverage, the_cutoff_is_the_first_gap_in_the_language_of_its_reader) {
   fix("h1", 5);
   const DoctorChart made = charted(Language::chinese);

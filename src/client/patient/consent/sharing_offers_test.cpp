@@ -219,15 +219,13 @@ TEST_F(OffersToShare, have_a_later_record_that_is_too_long_to_check) {
 TEST_F(OffersToShare, have_an_allergy_that_a_newer_derivation_finds) {
   const HeldRecord old =
       arrives(std::string(clinical::derived_beginning) + "'code':'cda'}]},'entry':[{'resource':{'resourceType':'Patient'}}]}");
-  change([&](WriteSet& one) { one.put(indexed_records, old.htxm(), IndexedRecord{0, 0, true, {EntryForm{}}}); });
   EXPECT_NE(proposal_in(view()).at(0).note.find("partly read"), std::string::npos);
   must(give(choice_of({arrives().name()})));
-  EXPECT_TRUE(offered().empty() && records_to_write_anew(view()).empty());
+  EXPECT_TRUE(offered().empty());
   const std::string_view today = R"({"resourceType":"AllergyIntolerance","meta":{"security":[{"code":"R"}]},"code":{"text":"Abacavir"}})";
   change([&](WriteSet& one) { keep_reading(one, old.htxm(), today, Sharing::now + 1); });
   EXPECT_EQ(offered()[OfferKind::update], Numbers{old.notice.place});
   EXPECT_TRUE(proposal_in(view()).at(1).sensitive);
-  EXPECT_EQ(records_to_write_anew(view()).size(), 1U);
   EXPECT_EQ(record_keywords(view(), old), std::vector<std::string>{"Allergy: Abacavir"});
 }
 

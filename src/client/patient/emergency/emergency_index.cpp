@@ -6,7 +6,7 @@
 #include "client/patient/emergency/index_order.h"
 #include "client/patient/emergency/slot_holders.h"
 #include "client/patient/records/earlier_keys.h"
-#include "client/patient/records/index_medicines.h"
+#include "client/patient/records/record_readings.h"
 #include "client/patient/session/own_entry.h"
 #include "client/patient/session/wallet.h"
 #include "core/med/emr_index.h"
@@ -245,7 +245,7 @@ class IndexRound {
     const std::vector<Identity> linked = pat::visited(step);
     for (const pat::HeldRecord& record : page) {
       // A hospital that has lost the link must not hold up the card.
-      if (std::ranges::count(linked, record.name().hospital) > 0) records.push_back({record, keywords_for_index(step, record)});
+      if (std::ranges::count(linked, record.name().hospital) > 0) records.push_back({record, record_topics(step, record)});
     }
     const auto added = pat::add_slot_calls(step, account_, next_, records, hospitals, wallet_.rng());
     if (!added) return failure("your emergency index was not brought up to date"_t, added.error());
@@ -267,15 +267,12 @@ class IndexRound {
   }
 
   // A recovered wallet doubts the entry of each record that it loads again.
-  void confirm_unchanged(roles::WriteSet& step, std::span<const pat::HeldRecord> records,
-                         std::span<const std::optional<SealedEntry>> stored) const {
+  void confirm_unchanged(roles::WriteSet& step, std::span<const std::optional<SealedEntry>> stored) const {
     const auto vault = pat::vault_of(step);
     std::vector<IndexEntry> same;
-    for (std::size_t i = 0; i < records.size(); ++i) {
-      if (!stored[i]) continue;
-      auto entry = open_entry(vault->key, account_.index_key(), *stored[i]);
-      if (entry && entry->keywords.items == pat::entry_keywords(records[i].notice, keywords_for_index(step, records[i])))
-        same.push_back(*std::move(entry));
+    for (const std::optional<SealedEntry>& one : stored) {
+      if (!one) continue;
+      if (auto entry = open_entry(vault->key, account_.index_key(), *one)) same.push_back(*std::move(entry));
     }
     pat::confirm_entries(step, std::move(same));
   }
@@ -293,10 +290,10 @@ class IndexRound {
 
     std::vector<pat::RecordToIndex> records;
     const auto add = [&](const pat::HeldRecord& record, std::uint32_t version) {
-      records.push_back({record, keywords_for_index(step, record), version});
+      records.push_back({record, record_topics(step, record), version});
     };
     for (const pat::HeldRecord& record : missing) add(record, 1);
-    confirm_unchanged(step, written, entries);
+    confirm_unchanged(step, entries);
     for (std::size_t i = 0; i < written.size(); ++i) {
       if (pat::is_entry_outdated(step, written[i].htxm())) add(written[i], entries[i] ? entries[i]->version + 1 : 1);
     }
@@ -336,12 +333,6 @@ bool has_reached(const roles::WriteSet& step, Until until) {
       pat::is_loading(step) || pat::records_to_index(step).size() + pat::entries_to_delete(step).size() > operations_of_round;
   if (until != Until::handed_in && is_active && is_long) return true;
   return is_published(step) && (until != Until::active || (is_active && !step.has_under(pat::calls, {})));
-}
-
-Result<void> find_medicines(Wallet& wallet) {
-  roles::WriteSet step = wallet.step();
-  if (!pat::is_loading(step)) update_index_medicines(step, wall_clock());
-  return wallet.commit(step);
 }
 
 Result<void> make_round(Wallet& wallet) {
@@ -422,7 +413,6 @@ Result<void> prepare_new_vault(Wallet& wallet, roles::WriteSet& step) {
 Result<void> publish_slot(Wallet& wallet) {
   // The first keyslot ends the card of earlier keys, so its index has to name what is still under them.
   if (!wallet.step().has_under(pat::old_entries, {})) look_for_earlier_keys(wallet);
-  TRY_VOID(find_medicines(wallet));
   TRY(IndexRound round, IndexRound::begin(wallet));
   TRY_VOID(round.switch_slot());
   return submit_calls(wallet);
@@ -437,7 +427,6 @@ Result<void> bring_index_up_to_date(Wallet& wallet, std::chrono::seconds patienc
   if (own_representation(wallet.step()).has_ended(wall_clock())) return {};
   const bool is_once = patience == std::chrono::seconds(0);
   RoundMemory& known = wallet.last_round;
-  if (known.index_at != wallet.version()) TRY_VOID(find_medicines(wallet));
   if (is_once && wallet.has_changed(known.index_at)) known.is_index_current = is_up_to_date(wallet.step());
   if (is_once && known.is_index_current && !is_slot_upkeep_due(wallet)) return {};
   const auto end = Clock::now() + patience;

@@ -1,7 +1,6 @@
 #include "client/patient/emergency/index_order.h"
 
-#include "client/patient/records/index_medicines.h"
-#include "core/roles/patient/records/patient_history.h"
+#include "client/patient/records/record_readings.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -42,25 +41,23 @@ TEST_F(IndexOrderTest, the_oldest_allergy_comes_before_the_latest_result_and_the
   EXPECT_EQ(best(writes), (std::vector<std::uint32_t>{1, 2, 17}));
 }
 
-TEST_F(IndexOrderTest, a_medicine_is_marked_while_an_emergency_would_show_it) {
-  const auto update = [](WriteSet& writes) { update_index_medicines(writes, Sharing::now); };
-  const auto newest = [&] { return records_of(view()).back(); };
-  const std::string warfarin = R"("MedicationStatement","medicationCodeableConcept":{"text":"Warfarin"},"status":)";
-  add(warfarin + R"("active")");
-  const HeldRecord order = newest();
-  const auto keyword = [&] {
-    change(update);
-    return keywords_for_index(view(), order).at(0);
-  };
-  EXPECT_EQ(keyword(), "Medicine: Warfarin");
-  add(warfarin + R"("stopped","meta":{"tag":[{"system":"caduceus:ends","code":")" + to_hex(order.htxm()) + R"(/0"}]})");
-  EXPECT_EQ(keyword(), "Warfarin");
-  change([&](WriteSet& writes) { choose_exclusion(writes, hospital_id, newest().htxm(), true, Sharing::now); });
-  EXPECT_EQ(keyword(), "Medicine: Warfarin") << "the index does not reveal the excluded stop";
-  add_allergy("Latex");
-  WriteSet unrelated = view();
-  update(unrelated);
-  EXPECT_EQ(unrelated.writes().size(), 1U) << "no chart is made";
+TEST_F(IndexOrderTest, an_entry_has_only_topics) {
+  const auto topics_of_newest = [&] { return clinical::topic_keys_of(record_topics(view(), records_of(view()).back())); };
+  EXPECT_EQ(topics_of_newest(), clinical::Texts{"results"});
+  add(R"("MedicationStatement","medicationCodeableConcept":{"text":"Warfarin"},"status":"stopped")");
+  EXPECT_EQ(topics_of_newest(), clinical::Texts{"medicines"});
+  add(R"("Condition","code":{"text":"HIV"}}},{"resource":{"resourceType":"AllergyIntolerance","code":{"text":"Abacavir"})");
+  EXPECT_EQ(topics_of_newest(), (clinical::Texts{"allergies", "problems"}));
+}
+
+TEST_F(IndexOrderTest, a_letter_has_the_topic_allergies_if_its_writer_names_one) {
+  RecordNotice letter = notice({++count, 1}, 1);
+  letter.media_type.value = "application/pdf";
+  ASSERT_EQ(take(letter), true);
+  const HeldRecord record = records_of(view()).back();
+  EXPECT_EQ(clinical::topic_keys_of(record_topics(view(), record)), clinical::Texts{"documents"});
+  change([&](WriteSet& writes) { writes.put(record_notes, record.htxm(), RecordNote{{{{"Allergy: Latex"}}}, {}, false}); });
+  EXPECT_EQ(clinical::topic_keys_of(record_topics(view(), record)), (clinical::Texts{"allergies", "documents"}));
 }
 
 TEST_F(IndexOrderTest, a_new_allergy_comes_first_and_only_many_new_records_are_charted) {

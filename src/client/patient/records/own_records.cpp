@@ -5,6 +5,7 @@
 #include "client/patient/session/wallet.h"
 #include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
+#include "core/roles/emergency/index_entries.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "core/roles/patient/records/patient_records.h"
 #include "core/roles/records/desk_notice.h"
@@ -17,8 +18,9 @@ namespace pat = roles::patient;
 
 }  // namespace
 
-// The day begins what the index says of a record.
-std::string day_of(const roles::RecordNotice& notice) { return pat::entry_keywords(notice, {}).front().value.substr(0, 10); }
+std::string day_of(const roles::RecordNotice& notice) {
+  return roles::date_and_title(notice.title.value, notice.terms.written).substr(0, 10);
+}
 
 std::string title_after_day(const roles::RecordNotice& notice) {
   std::string title = one_line(notice.title.value);

@@ -1,11 +1,12 @@
 #include "client/patient/records/record_readings.h"
 
-#include "client/patient/records/index_medicines.h"
 #include "client/patient/records/own_records.h"
+#include "client/patient/records/patient_summary.h"
 #include "core/clinical/read/entry.h"
 #include "core/clinical/read/original.h"
+#include "core/clinical/select/proposal.h"
+#include "core/clinical/select/ranking.h"
 #include "core/crypto/primitives/aead.h"
-#include "core/roles/patient/emergency/patient_index.h"
 #include "core/roles/records/patient_document.h"
 #include "host/formats/current_reading.h"
 
@@ -83,11 +84,8 @@ void keep_reading(roles::WriteSet& step, const TransactionHash& htxm, std::strin
   const std::string_view whole = clinical::is_partly_read(as_text(stored)) ? std::string_view() : as_text(stored);
   std::vector<std::string> written = written_keywords(step, htxm);
   std::ranges::move(derived_keywords(before.text.value.empty() ? whole : as_text(before.text.value)), std::back_inserter(written));
-  if (std::ranges::any_of(derived_keywords(text), [&](const std::string& word) { return std::ranges::count(written, word) == 0; })) {
+  if (std::ranges::any_of(derived_keywords(text), [&](const std::string& word) { return std::ranges::count(written, word) == 0; }))
     reading.found_more = now;
-    pat::write_anew(step, htxm);
-  }
-  if (!text.empty()) reconsider_medicines(step, htxm);
   for (ReadingKey older(htxm, 1); older.second < reading_version; ++older.second) {
     if (step.get(record_readings, older)) step.erase(record_readings, older);
   }
@@ -99,6 +97,20 @@ std::vector<std::string> record_keywords(const roles::WriteSet& step, const pat:
   for (std::string& word : written_keywords(step, record.htxm())) words.push_back(std::move(word));
   if (!words.empty() || record.notice.media_type.value != "application/fhir+json") return words;
   return derived_keywords(as_text(step.get(pat::record_bytes, record.htxm()).value_or(pat::RecordBytes{}).value));
+}
+
+clinical::Topics record_topics(const roles::WriteSet& step, const pat::HeldRecord& record) {
+  using clinical::Topic;
+  const bool is_structured = reads_as_fhir(step, record);
+  clinical::Topics topics = is_structured ? clinical::Topics{0} : bit_of(Topic::documents);
+  if (const std::string text = is_structured ? held_text(step, {}, record.htxm()) : ""; !text.empty()) {
+    for (const clinical::Entry& entry : clinical::record_entries(text, Language::english, 0).entries) {
+      if (entry.kind <= clinical::Kind::other) topics |= topics_answered_by(entry);
+    }
+  } else if (clinical::rank_by_keywords(written_keywords(step, record.htxm())) == clinical::Rank::allergy) {
+    topics |= bit_of(Topic::allergies);
+  }
+  return topics;
 }
 
 std::optional<std::string> fetch_reading(Wallet& wallet, const pat::HeldRecord& record, std::string stored) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "client/patient/session/incoming_mail.h"
+#include "core/clinical/select/topics.h"
 #include "core/roles/grant_messages.h"
 
 namespace caduceus {
@@ -17,10 +18,12 @@ struct RecordReading {
 [[nodiscard]] RecordReading held_reading(const roles::WriteSet& step, const TransactionHash& htxm);
 // Says whether the record is FHIR, or has been read as FHIR.
 [[nodiscard]] bool reads_as_fhir(const roles::WriteSet& step, const roles::patient::HeldRecord& record);
-// Also has the record's entry in the emergency index written again, if it lacks keywords.
 void keep_reading(roles::WriteSet& step, const TransactionHash& htxm, std::string_view text, Time now);
-// Returns the keywords for a record's entry in the emergency index, beside date and title.
+// Returns the keywords that the record's writer and the wallet's readers have found.
 [[nodiscard]] std::vector<std::string> record_keywords(const roles::WriteSet& step, const roles::patient::HeldRecord& record);
+// Returns the topics that the record's entry in the emergency index names. Of a record whose content is not in the wallet, the
+// keywords can tell only that it has an allergy.
+[[nodiscard]] clinical::Topics record_topics(const roles::WriteSet& step, const roles::patient::HeldRecord& record);
 
 // Returns the current reading of a record's stored text. Nothing: its hospital cannot give one at present.
 [[nodiscard]] std::optional<std::string> fetch_reading(Wallet& wallet, const roles::patient::HeldRecord& record, std::string stored);

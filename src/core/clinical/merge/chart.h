@@ -45,7 +45,7 @@ struct Source {
   RecordOrigin origin = RecordOrigin::doctor;
   bool is_unconfirmed = false;  // its hospital has answered, and left it out
   Texts earlier_ids{};  // the ids of the records that it corrects, directly or not; a stop follows its entry through them
-  bool is_unavailable = false;  // its hospital does not give it, so its keywords stand in for it
+  bool is_unavailable = false;  // its hospital does not give it
   Texts reports{};  // the patient's open error reports; one is empty if its text is not for this reader
   SourceReason absence = SourceReason::loading;  // why it was not fetched
   bool is_letter = false;  // Its hospital says that it is no FHIR, so the chart would not read it even if it were fetched.

@@ -12,7 +12,6 @@
 #include "core/clinical/merge/allergens.h"
 #include "core/clinical/merge/reports.h"
 #include "core/clinical/merge/stops.h"
-#include "core/clinical/merge/unconfirmed.h"
 #include "core/clinical/read/medicine_words.h"
 #include "core/clinical/read/mentions.h"
 
@@ -326,12 +325,11 @@ void ChartPresenter::account_for_keywords() {
   std::ranges::stable_sort(ranked, {}, [](const auto& one) { return one.first; });
   std::set<std::string> seen;
   for (const auto& [rank, word] : ranked) {
-    const std::string name = without_medicine_mark(*word);
-    if (!seen.insert(name).second) continue;
-    if (name == *word && mentions_allergy(name)) {
+    if (!seen.insert(*word).second) continue;
+    if (mentions_allergy(*word)) {
       unread_allergies_.push_back(*word);
     } else if (unread_keywords_.size() <= most) {
-      unread_keywords_.push_back(unread_keywords_.size() < most ? name : "…");
+      unread_keywords_.push_back(unread_keywords_.size() < most ? *word : "…");
     }
   }
   if (seen.empty()) return;
@@ -403,7 +401,6 @@ Texts ChartPresenter::before_prescribing() const {
         add(section, joined({shown(line).text, chart_.entries[line.entry].is_denial ? "" : format_.clauses(notes)}, " — "));
     }
   }
-  for (const Entry& entry : unconfirmed_entries(chart_, Section::medicines)) add(Section::medicines, shown_entry(format_, entry).text);
   const Texts stops = stop_sentences(format_, chart_);
   all.insert(all.end(), stops.begin(), stops.end());
   if (!is_complete()) all.push_back(joined(sources_.gaps, " "));

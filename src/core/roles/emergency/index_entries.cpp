@@ -44,14 +44,13 @@ std::string day_of(Time time) {
          with_digits(static_cast<unsigned>(day.month()), 2) + "-" + with_digits(static_cast<unsigned>(day.day()), 2);
 }
 
-// The day stands first: the title's own, or else that on which the record was written.
+}  // namespace
+
 std::string date_and_title(const std::string& title, Time written) {
   const std::string_view own = date_in(title);
   if (!own.empty() && title.starts_with(own)) return title;
   return (own.empty() ? day_of(written) : std::string(own)) + " " + title;
 }
-
-}  // namespace
 
 SecretKey list_token(const InitialFactors& visit, const Bytes32& slot) { return emergency_token(catalogue_factor(visit), slot); }
 

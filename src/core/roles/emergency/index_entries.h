@@ -21,7 +21,9 @@ constexpr RecordPlace unmoved_place{0, 2};
 // Returns the id of a hospital's entry in the index. It is not among the numbered ids, so earlier releases never see it.
 [[nodiscard]] ByteArray<16> hospital_entry_id(const VaultKey& vault, const Identity& hospital);
 
-// Returns what an entry of the index says of a record: date and title, then these words, in at most `room` bytes. A
+// Returns the title after the record's day, which is the first day in the title, or else the day on which it was written.
+[[nodiscard]] std::string date_and_title(const std::string& title, Time written);
+// Returns what an emergency's catalogue says of a record: date and title, then these words, in at most `room` bytes. A
 // keyword is cut at 64 bytes, though never within a character, and stands once.
 [[nodiscard]] std::vector<Text<1, 64>> index_keywords(const std::string& title, Time written, const std::vector<std::string>& words,
                                                       std::size_t room);

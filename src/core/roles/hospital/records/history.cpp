@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/clinical/merge/unconfirmed.h"
 #include "core/roles/emergency/index_entries.h"
 #include "core/roles/hospital/mail/notifications.h"
 #include "core/roles/hospital/records/holds.h"
@@ -26,7 +25,7 @@ std::vector<Text<1, 64>> emergency_keywords(const HeldRecord& record) {
   constexpr std::size_t keyword_room = 512;  // bytes: the longest list fits into one answer
   std::vector<std::string> words;
   if (record.note.value) {
-    for (const auto& word : record.note.value->keywords.items) words.push_back(clinical::without_medicine_mark(word.value));
+    for (const auto& word : record.note.value->keywords.items) words.push_back(word.value);
   }
   return index_keywords(record.title.value, record.terms.written, words, keyword_room);
 }

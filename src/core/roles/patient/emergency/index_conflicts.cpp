@@ -83,7 +83,7 @@ void confirm_entries(WriteSet& step, std::vector<IndexEntry> entries) {
     const IndexEntry& entry = entries[i];
     auto row = step.get(indexed_records, entry.htxm);
     if (!row || !equal_in_constant_time(emergency_token((*factors)[i], slot).expose(), entry.token.expose())) continue;
-    row->form.value = EntryForm{true, note_of(step, entry.htxm).has_value()};
+    row->form.value = EntryForm{};
     step.put(indexed_records, entry.htxm, *row);
   }
 }

@@ -87,6 +87,12 @@ std::size_t free_entries(const WriteSet& step, IndexSize size) {
   return excess_over(size.is_extended ? med::IndexLimits::extended_entries : med::IndexLimits::entries, size.entries);
 }
 
+std::vector<Text<1, 64>> topic_keywords(clinical::Topics topics) {
+  std::vector<Text<1, 64>> all;
+  for (std::string& key : clinical::topic_keys_of(topics)) all.push_back({std::move(key)});
+  return all;
+}
+
 // Writes entries in calls with numbers below `end`, until `most_bytes` wait.
 Checked<void> add_entries(CallMaker& maker, const Vault& vault, std::span<const RecordToIndex> records, std::uint64_t end,
                           std::size_t most_bytes) {
@@ -101,11 +107,8 @@ Checked<void> add_entries(CallMaker& maker, const Vault& vault, std::span<const 
     const TransactionHash htxm = one.record.htxm();
     const auto before = step.get(indexed_records, htxm);
     const std::uint32_t n = before ? before->n : step.get(next_entry, only).value_or(0);
-    const IndexEntry plain{{entry_keywords(one.record.notice, one.keywords)},
-                           htxm,
-                           one.record.name().hospital,
-                           one.record.notice.place,
-                           emergency_token(factors[i], slot)};
+    const IndexEntry plain{
+        {topic_keywords(one.topics)}, htxm, one.record.name().hospital, one.record.notice.place, emergency_token(factors[i], slot)};
     const med::IndexOperation entry =
         med::PutEntry{seal_entry(vault.key, maker.account.index_key(), entry_id(vault.key, n), one.version, plain, maker.rng)};
     const std::uint64_t call = maker.make_room(entry);
@@ -113,8 +116,7 @@ Checked<void> add_entries(CallMaker& maker, const Vault& vault, std::span<const 
     maker.append(entry);
     if (!maker.account.is_extended) maker.close();
     waiting_bytes += encode(entry).size();
-    const EntryForm form{true, note_of(step, htxm).has_value()};
-    step.put(indexed_records, htxm, IndexedRecord{n, call, before && before->is_on_med, {form}});
+    step.put(indexed_records, htxm, IndexedRecord{n, call, before && before->is_on_med, {EntryForm{}}});
     if (!before) step.put(next_entry, only, n + 1);
     remember_token_slot(step, slot);
   }
@@ -332,7 +334,7 @@ bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm) {
   const auto entry = step.get(indexed_records, htxm);
   if (!name || !entry || !is_settled(step, *entry)) return false;
   const auto& form = entry->form.value;
-  return !form || !form->has_slot_token || (!form->has_note && note_of(step, htxm));
+  return !form || !form->has_slot_token;
 }
 
 std::vector<HeldRecord> records_to_write_anew(const WriteSet& step) {

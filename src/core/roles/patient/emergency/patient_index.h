@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/codec.h"
+#include "core/clinical/select/topics.h"
 #include "core/med/emr_index.h"
 #include "core/roles/emergency/vault_slots.h"
 #include "core/roles/messages/emergency.h"
@@ -60,11 +61,11 @@ struct Vault {
   }
 };
 
-// What an entry says. One that release 0.1.0 wrote has no form: it has a token that is good for ever, and neither date nor writer's keywords.
+// What an entry says. One that release 0.1.0 wrote has no form: it has a token that is good for ever.
 struct EntryForm {
   bool has_slot_token = true;  // τ_j of the keyslot (R20)
-  bool has_note = false;  // its keywords are those of the record's writer (patient_records.h)
-  static auto fields(auto& self, auto visit) { return visit(self.has_slot_token, self.has_note); }
+  bool unused = false;  // Earlier releases stored a flag here.
+  static auto fields(auto& self, auto visit) { return visit(self.has_slot_token, self.unused); }
 };
 // A record's entry.
 struct IndexedRecord {
@@ -136,7 +137,7 @@ void replace_holder(WriteSet& step, const Identity& gone, const Identity& instea
 void keep_best(WriteSet& step, std::span<const HeldRecord> ranked, IndexSize size);
 [[nodiscard]] std::size_t count_index_rows(const WriteSet& step, TableId table);
 // Lists the records whose entries are final and to be written anew: those of release 0.1.0, those whose token is good for ever, and those whose
-// writer's keywords came later.
+// record has a new number.
 [[nodiscard]] std::vector<HeldRecord> records_to_write_anew(const WriteSet& step);
 [[nodiscard]] bool is_entry_outdated(const WriteSet& step, const TransactionHash& htxm);
 // Marks the entry of a record whose place changed, so that it is written anew: its token was of the old place.
@@ -150,7 +151,7 @@ void write_anew(WriteSet& step, const TransactionHash& htxm);
 
 struct RecordToIndex {
   HeldRecord record;
-  std::vector<std::string> keywords;  // beside date and title
+  clinical::Topics topics = 0;  // Their names are the entry's only keywords, because MED keeps every entry for ever.
   std::uint32_t version = 1;  // one above the entry's on MED, where there is one
 };
 // Returns false while a page of operations waits, or as many bytes as a recovery backup allows.

@@ -54,8 +54,9 @@ struct IndexTest : PatientTest {
     change([&](WriteSet& one) { calls_are_final(one, next); });
   }
   Checked<void> add(std::uint64_t next, std::size_t most = 16) {
+    const clinical::Topics topics = clinical::topics_named({"problems", "allergies"});
     std::vector<RecordToIndex> records;
-    for (HeldRecord& one : records_to_index(view())) records.push_back({std::move(one), {"Asthma", "Asthma", std::string(70, 'x')}});
+    for (HeldRecord& one : records_to_index(view())) records.push_back({std::move(one), topics});
     return step([&](WriteSet& one) { return add_calls(one, account, next, records, most, world.rng); });
   }
 };
@@ -80,8 +81,7 @@ TEST_F(IndexTest, who_has_her_eye_finds_every_entry) {
     EXPECT_EQ(sealed.id, entry_id(vault, n));
     const IndexEntry entry = must(open_entry(vault, account.index_key(), sealed));
     EXPECT_EQ(entry.htxm, hash_of(notice({1, n + 1}).terms));
-    const std::string title = "2027-01-15 visit " + std::to_string(n + 1);
-    EXPECT_EQ(entry.keywords.items, (std::vector<Text<1, 64>>{{title}, {"Asthma"}, {std::string(64, 'x')}}));
+    EXPECT_EQ(entry.keywords.items, (std::vector<Text<1, 64>>{{"allergies"}, {"problems"}})) << "an entry has only topics";
     const auto factors = must(factors_of(view(), hospital_id, {&entry.place, 1}));
     EXPECT_EQ(entry.token.expose(), emergency_token(factors.front(), keyslot_hash(slot)).expose());
   }
@@ -119,18 +119,11 @@ TEST_F(IndexTest, there_is_room_for_as_many_entries_as_there_may_be) {
   take_anchored();
   const VaultKey vault = open(enrol().keyslot);
   std::vector<RecordToIndex> records;
-  for (HeldRecord& one : records_to_index(view())) records.push_back({std::move(one), {}});
-  for (char c = '0'; c < '0' + 70; ++c) {
-    records[0].keywords.emplace_back(64, c);
-    records[1].keywords.emplace_back(1, c);
-  }
+  for (HeldRecord& one : records_to_index(view())) records.push_back({std::move(one), clinical::all_topics});
   ASSERT_TRUE(step([&](WriteSet& one) { return add_calls(one, account, 0, records, 16, world.rng); }));
-  const auto written = operations(1);
-  const auto entry = [&](std::size_t i) { return std::get<med::PutEntry>(written[i]).entry; };
-  const auto keywords = [&](std::size_t i) { return must(open_entry(vault, account.index_key(), entry(i))).keywords.items.size(); };
-  EXPECT_LE(encode(entry(0)).size() * med::IndexLimits::entries, med::IndexLimits::bytes);
-  EXPECT_GT(keywords(0), 15U);
-  EXPECT_EQ(keywords(1), 64U);
+  const SealedEntry entry = std::get<med::PutEntry>(operations(1).at(0)).entry;
+  EXPECT_LE(encode(entry).size() * med::IndexLimits::entries, med::IndexLimits::bytes);
+  EXPECT_EQ(must(open_entry(vault, account.index_key(), entry)).keywords.items.size(), clinical::topic_keys.size());
 }
 
 TEST_F(IndexTest, calls_wait_their_turn_and_are_done_when_a_final_block_has_them) {
@@ -229,7 +222,7 @@ struct UpkeepTest : IndexTest {
   }
   void write_anew(std::uint64_t next, std::size_t most) {
     std::vector<RecordToIndex> records;
-    for (HeldRecord& one : records_to_write_anew(view())) records.push_back({std::move(one), {"Asthma"}, 2});
+    for (HeldRecord& one : records_to_write_anew(view())) records.push_back({std::move(one), clinical::summary_topics, 2});
     ASSERT_TRUE(step([&](WriteSet& one) { return add_calls(one, account, next, records, most, world.rng); }));
   }
   std::vector<EntryId> entries_that_go() {
@@ -279,12 +272,8 @@ TEST_F(UpkeepTest, a_stored_entry_with_an_old_token_is_written_anew) {
   EXPECT_EQ(records_to_write_anew(view()).size(), 1U);
 }
 
-TEST_F(UpkeepTest, keywords_that_come_late_are_written) {
-  EXPECT_TRUE(records_to_write_anew(view()).empty());
+TEST_F(UpkeepTest, keywords_that_come_late_change_no_entry) {
   note(2, {{{{"Penicillin allergy"}}}, {}, false});
-  ASSERT_EQ(records_to_write_anew(view()).size(), 1U);
-  EXPECT_EQ(records_to_write_anew(view()).front().name(), (RecordName{hospital_id, {1, 2}}));
-  write_anew(4, 16);
   EXPECT_TRUE(records_to_write_anew(view()).empty());
 }
 

@@ -5,7 +5,6 @@
 
 #include "core/base/sort_by.h"
 #include "core/clinical/read/security_labels.h"
-#include "core/roles/emergency/index_entries.h"
 #include "core/roles/patient/records/document_copies.h"
 #include "core/roles/patient/records/earlier_logs.h"
 #include "core/roles/patient/records/late_records.h"
@@ -34,8 +33,6 @@ Checked<void> check_bytes(const RecordNotice& notice) {
   if (emr.size() != notice.size || record_hash(notice.salt, emr) != notice.terms.record) return reject(Reject::record_hash);
   return {};
 }
-
-constexpr std::size_t most_of_keywords = 1'280;  // bytes, with their lengths: 4,096 such entries have room in an index (med::IndexLimits)
 
 }  // namespace
 
@@ -220,10 +217,6 @@ bool is_replaced(const WriteSet& step, const TransactionHash& htxm) {
     return !is_found;
   });
   return is_found;
-}
-
-std::vector<Text<1, 64>> entry_keywords(const RecordNotice& notice, const std::vector<std::string>& words) {
-  return index_keywords(notice.title.value, notice.terms.written, words, most_of_keywords);
 }
 
 }  // namespace caduceus::roles::patient

@@ -93,11 +93,6 @@ inline constexpr Table<TransactionHash, RecordNote> record_notes{patient_table::
 // Whether another record of the same hospital corrects or withdraws this one.
 [[nodiscard]] bool is_replaced(const WriteSet& step, const TransactionHash& htxm);
 
-// Returns what an entry of the patient's index says of its record, for a doctor who looks for it in an emergency.
-// Puts the record's date and title first, and then these words, as far as there is room. A keyword is cut at 64 bytes, though never within a
-// character, and stands once.
-[[nodiscard]] std::vector<Text<1, 64>> entry_keywords(const RecordNotice& notice, const std::vector<std::string>& words);
-
 // Table 89, under keys that begin with a hospital: notes that overtook the letter of their record, or of the record that
 // it replaces. Only what stands in record_notes counts.
 inline constexpr Table<std::pair<Identity, TransactionHash>, RecordNote> early_notes{patient_table::early_notes};

@@ -87,8 +87,6 @@
   X(54, endings_level_seen, cache, per_device)                                                \
   X(112, hospital_entries, cache, per_device)                                                 \
   X(233, index_ranks, cache, per_device)                                                      \
-  X(201, medicine_records, cache, per_device)                                                 \
-  X(202, indexed_medicines, cache, per_device)                                                \
   X(234, index_overflow, cache, per_device)                                                   \
   X(235, compared_entries, cache, per_device)                                                 \
   X(238, swept_vaults, cache, per_device)                                                     \
@@ -126,7 +124,10 @@
   /* Only the device that began these steps can finish them. */                               \
   X(178, held_standings, local, per_device)                                                   \
   X(161, key_replacements, local, per_device)                                                 \
-  X(193, email_codes, local, per_device)
+  X(193, email_codes, local, per_device)                                                      \
+  /* The first migration erases these. */                                                     \
+  X(201, medicine_records, retired, per_device)                                               \
+  X(202, indexed_medicines, retired, per_device)
 
 namespace caduceus::roles::patient_table {
 
