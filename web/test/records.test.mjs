@@ -30,17 +30,6 @@ test("a chart shows the patient, its one warning, its sources, and then the urge
   ]);
   assert.doesNotMatch(drawChart({ ...chart, sources: { ...chart.sources, alert: null } }).text, /did not answer|incomplete/);
   assert.match(drawChart({ ...chart, unread_allergies: ["Allergy: Heparin"] }).text, /(Heparin\s+record unread, may be severe.*){2}/s);
-  const fromIndex = line("Heparin", {
-    name: "Heparin",
-    type: "",
-    certainty: "unconfirmed",
-    tone: "danger",
-    labels: ["from the index"],
-    is_in_banner: true,
-  });
-  const silent = drawChart({ ...chart, allergies: [fromIndex], unread_allergies: ["Allergy: Heparin"] }).text;
-  assert.match(silent, /(Heparin\s+from the index.*){2}/s);
-  assert.doesNotMatch(silent, /record unread/);
 });
 
 const glanceOf = (changes) => /At a glance(.*)h3 did not answer/.exec(drawChart({ ...chart, ...changes }).text)[1];

@@ -90,7 +90,7 @@ TEST(Bedside, AnUpdateThatNamesItsEarlierVersionNeedsNoId) {
   EXPECT_THAT(voided("other/0"), ElementsAre("Codeine"));
 }
 
-TEST(Bedside, WhatTheIndexSaysOfUnreadRecordsIsAmongTheGaps) {
+TEST(Bedside, TheKeywordsOfUnreadRecordsAreAmongTheGaps) {
   ChartInput made = chart_input({bundle({}), bundle({}), bundle({})});
   made.sources[0].keywords = {"Read already"};
   made.sources[1].keywords = {"Iodinated contrast", "Asthma"};
@@ -98,6 +98,21 @@ TEST(Bedside, WhatTheIndexSaysOfUnreadRecordsIsAmongTheGaps) {
   made.sources[1].content = made.sources[2].content = Content::not_fetched;
   const Chart chart = chart_of(std::move(made));
   EXPECT_THAT(ChartPresenter(chart).gaps(), Contains("Unread records mention: Iodinated contrast; Do not resuscitate; Asthma."));
+}
+
+TEST(Bedside, ARecordThatOnlyTheIndexNamesIsGivenByItsUrgentTopics) {
+  ChartInput made = chart_input({bundle({}), bundle({})});
+  made.language = Language::chinese;
+  made.sources[0].keywords = {"allergies", "medicines", "problems"};
+  made.sources[1].keywords = {"results"};
+  for (Source& source : made.sources) {
+    source.title.clear();
+    source.content = Content::not_fetched;
+  }
+  const Chart chart = chart_of(std::move(made));
+  const ChartPresenter presenter(chart);
+  EXPECT_THAT(presenter.unread_allergies(), ElementsAre("过敏"));
+  EXPECT_THAT(presenter.unread_keywords(), ElementsAre("用药"));
 }
 
 TEST(Bedside, EveryAllergyOfAnUnreadRecordIsNamedAsOne) {

@@ -6,7 +6,7 @@ import { say } from "../words/records.ts";
 import { type Chart, type ChartSection, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Labels } from "./line.tsx";
 import { OriginMark } from "./origin.tsx";
-import { isFromIndex, UnreadAllergy, unreadAllergies } from "./unread.tsx";
+import { UnreadAllergy, unreadAllergies } from "./unread.tsx";
 
 interface Group {
   section: ChartSection;
@@ -57,11 +57,7 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
                   reveal(section.key, index);
                 }}
               >
-                {isAllergies(section) && !isFromIndex(line) ? (
-                  <Allergy of={line} />
-                ) : (
-                  <Headline of={line} isDated={section.key !== "implants"} />
-                )}
+                {isAllergies(section) ? <Allergy of={line} /> : <Headline of={line} isDated={section.key !== "implants"} />}
               </a>
             </Guard>
           ))}

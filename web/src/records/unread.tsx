@@ -1,15 +1,8 @@
-// What an emergency's index says of the records that could not be fetched.
+// Shows what the keywords of records say while those records have not been fetched.
 import { say, tell } from "../words/records.ts";
-import type { Chart, Line } from "./chart.ts";
+import type { Chart } from "./chart.ts";
 
-export const isFromIndex = (line: Line) => line.certainty === "unconfirmed" && !line.type;
-
-// Returns the allergies of unread records that have no line, such as those that are still loading.
-export function unreadAllergies(chart: Chart): string[] {
-  return chart.unread_allergies
-    .map((name) => name.replace(/^(Allergy: |过敏：)/, ""))
-    .filter((name) => !chart.allergies?.some((line) => isFromIndex(line) && line.name === name));
-}
+export const unreadAllergies = (chart: Chart) => chart.unread_allergies.map((name) => name.replace(/^(Allergy: |过敏：)/, ""));
 
 // Its severity is unknown, so it is shown as the worst.
 export function UnreadAllergy({ name }: { name: string }) {

@@ -67,6 +67,15 @@ TEST(source_state, a_silent_hospital_is_one_fault) {
   EXPECT_THAT(all.gaps, ElementsAre("h1 has not listed its records, so any of them may be missing."));
 }
 
+TEST(source_state, an_excerpt_is_one_warning_with_its_age) {
+  const WordedSources all = worded({at_hospital("h1", SourceReason::not_listed), at_hospital("h1", SourceReason::excerpt_only),
+                                    at_hospital("h1", SourceReason::unavailable)});
+  EXPECT_THAT(
+      all.alert,
+      ElementsAre("Only the urgent records of h1 are here, as of 2026-12-27 12:00:00 UTC. Other records, and later ones, may be missing."));
+  EXPECT_EQ(state_of(all.hospitals.at(0).deciding.reason), SourceState::partial);
+}
+
 TEST(source_state, a_silent_hospital_is_partial_if_it_has_not_delivered_an_earlier_record) {
   const WordedSources all = worded({at_hospital("h1", SourceReason::not_answering), at_hospital("h1", SourceReason::unavailable)});
   EXPECT_EQ(state_of(all.hospitals.at(0).deciding.reason), SourceState::partial);

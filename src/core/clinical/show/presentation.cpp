@@ -14,6 +14,7 @@
 #include "core/clinical/merge/stops.h"
 #include "core/clinical/read/medicine_words.h"
 #include "core/clinical/read/mentions.h"
+#include "core/clinical/select/topics.h"
 
 namespace caduceus::clinical {
 namespace {
@@ -245,6 +246,16 @@ std::string words_with_parts(const Entry& entry) {
   return words;
 }
 
+// A record that only the emergency index names has no title, and its keywords are topics. Only the urgent ones are worth naming.
+Texts keywords_to_show(const Formatter& format, const Source& source) {
+  constexpr Topics urgent = bit_of(Topic::allergies) | bit_of(Topic::alerts) | bit_of(Topic::medicines);
+  const Topics topics = source.title.empty() ? topics_named(source.keywords) : Topics{0};
+  if (topics == 0) return source.keywords;
+  Texts names;
+  for (const Topic topic : topics_in(topics & urgent)) names.push_back(topic_name(format, topic));
+  return names;
+}
+
 }  // namespace
 
 Texts words_by_source(const Chart& chart) {
@@ -317,19 +328,20 @@ Texts ChartPresenter::source_sentences() const {
 // Takes each record's first keyword before any second one, so that one long record does not crowd out the others. No allergy is cut off.
 void ChartPresenter::account_for_keywords() {
   constexpr std::size_t most = 16;
-  std::vector<std::pair<std::size_t, const std::string*>> ranked;
+  std::vector<std::pair<std::size_t, std::string>> ranked;
   for (const Source& source : chart_.sources) {
-    const bool is_unread = source.feeds_chart() && source.content == Content::not_fetched;
-    for (std::size_t i = 0; is_unread && i < source.keywords.size(); ++i) ranked.emplace_back(i, &source.keywords[i]);
+    if (!source.feeds_chart() || source.content != Content::not_fetched) continue;
+    Texts words = keywords_to_show(format_, source);
+    for (std::size_t i = 0; i < words.size(); ++i) ranked.emplace_back(i, std::move(words[i]));
   }
   std::ranges::stable_sort(ranked, {}, [](const auto& one) { return one.first; });
   std::set<std::string> seen;
   for (const auto& [rank, word] : ranked) {
-    if (!seen.insert(*word).second) continue;
-    if (mentions_allergy(*word)) {
-      unread_allergies_.push_back(*word);
+    if (!seen.insert(word).second) continue;
+    if (mentions_allergy(word)) {
+      unread_allergies_.push_back(word);
     } else if (unread_keywords_.size() <= most) {
-      unread_keywords_.push_back(unread_keywords_.size() < most ? *word : "…");
+      unread_keywords_.push_back(unread_keywords_.size() < most ? word : "…");
     }
   }
   if (seen.empty()) return;
