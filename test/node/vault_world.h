@@ -104,7 +104,7 @@ class SteppedHolder final : Runtime, Transport {
     };
     std::visit(
         [&](const auto& one) {
-          auto& [slots, comparisons, calls, lookups, logs] = *vault_;
+          auto& [endings, slots, comparisons, calls, lookups, logs] = *vault_;
           serve(one, slots, comparisons, calls, lookups, logs);
         },
         roles::one_of<roles::VaultRequest>(request).value());
@@ -139,8 +139,14 @@ class SteppedHolder final : Runtime, Transport {
  private:
   struct Vault {
     Vault(RecordContext& context, RecordLetters& letters)
-        : slots(context), comparisons(context, slots, letters), calls(context), lookups(context, letters), logs(context, letters) {}
+        : endings(context),
+          slots(context, endings),
+          comparisons(context, slots, letters),
+          calls(context),
+          lookups(context, letters),
+          logs(context, letters) {}
 
+    RecordEndings endings;
     RecordSlots slots;
     RecordComparisons comparisons;
     RecordCalls calls;

@@ -53,8 +53,9 @@ Checked<VerifiedEmergency> verify_emergency_right(const G1& ppub, const Identity
   TRY(const Time until, verify_emergency_request(ppub, self, right, view, original));
   // An unknown patient gets the answer that a wrong token does (R22).
   if (link == nullptr) return reject(Reject::emergency_marks);
+  const Identity& unlocked_by = (right.handover ? original : view.committed).value().doctor;
   for (const Bytes32& slot : slots) {
-    if (is_proved_by(right, list_token(*link, slot))) return VerifiedEmergency{slot, until};
+    if (is_proved_by(right, list_token(*link, slot))) return VerifiedEmergency{slot, until, unlocked_by};
   }
   return reject(Reject::emergency_marks);
 }

@@ -7,6 +7,8 @@
 namespace caduceus::roles {
 
 constexpr std::uint64_t emergency_right_life = 86'400'000;  // ms
+// Returns when SUP committed the original unlock of a right that ends at this time.
+[[nodiscard]] inline Time emergency_began(Time until) { return Time(until.value() - std::min(until.value(), emergency_right_life)); }
 
 // Says how an emergency came to a reader who did not unlock it.
 struct HandoverChain {
@@ -41,6 +43,7 @@ struct EmergencyRight {
 struct VerifiedEmergency {
   Bytes32 slot{};  // H(Keyslot), under which the proof was made
   Time until{};
+  Identity unlocked_by{};  // the doctor of the original unlock
 };
 // Verifies all of the right. `original` is what SUP has under a hand-over's htxU0, `link` is null for an unknown patient, and
 // `slots` are the keyslots that MED names.

@@ -3,11 +3,13 @@
 #include "core/roles/hospital/consent/authorship.h"
 #include "core/roles/hospital/consent/catalogues.h"
 #include "core/roles/hospital/consent/team_grants.h"
+#include "core/roles/hospital/emergency/hospital_emergency.h"
 #include "core/roles/hospital/records/feeds.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/patient_file.h"
 #include "core/roles/hospital/restore/progress.h"
+#include "core/roles/hospital/state/bars.h"
 #include "host/hospital/consent/record_access.h"
 
 namespace caduceus {
@@ -57,6 +59,7 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     std::optional<CommittedEmergency> original{};
     std::vector<Bytes32> slots{};
     roles::VerifiedEmergency emergency{};
+    bool is_endorsed_without_link = false;  // a valid unlock request of one of this hospital's doctors
     Checked<void> admitted{};
     Identity patient{};
     Checked<roles::CataloguePage> page{};
@@ -85,6 +88,11 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
       if (!grant->terms) return {};
       TRY(query.terms, roles::open_terms(grant->request.policy, *grant->terms, query.link->agreement.keys()));
     } else if (const auto* const emergency = query.shown<roles::EmergencyRight>()) {
+      if (link == nullptr && emergency->request.licence.licence.hospital == context_.self()) {
+        TRY_VOID(roles::verify_emergency_request(context_.ppub(), context_.self(), *emergency, *query.seen, query.original));
+        query.is_endorsed_without_link = true;
+        return reject(Reject::emergency_marks);
+      }
       TRY(query.emergency, roles::verify_emergency_right(context_.ppub(), context_.self(), *emergency, *query.seen, query.original,
                                                          link != nullptr ? &link->factors() : nullptr, query.slots));
     }
@@ -93,6 +101,7 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
 
   Checked<void> admit(roles::WriteSet& step, const Query& query) const {
     const auto* const grant = query.shown<roles::GrantRight>();
+    if (query.is_endorsed_without_link) roles::log_unlock(step, query.shown<roles::EmergencyRight>()->request, context_.now());
     if (!query.admitted) {
       // A grant does not verify once its link is replaced, yet its reader has to learn that it has ended.
       const bool has_ended = grant != nullptr && query.admitted.error() == Reject::grant_forged &&
@@ -102,6 +111,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     if (query.link && !is_present_link(context_, *query.link)) return reject(Reject::hospital_busy);
     if (grant != nullptr) return roles::admit_grant(step, grant->request, query.terms ? &*query.terms : nullptr, context_.now());
     if (const auto* const emergency = query.shown<roles::EmergencyRight>()) {
+      TRY_VOID(roles::check_bars(step, emergency->request.scope.patient, query.emergency.unlocked_by,
+                                 roles::emergency_began(query.emergency.until), emergency->handover));
       roles::admit_emergency(step, *emergency, query.emergency, context_.now());
     } else if (const auto* const author = query.shown<roles::AuthorRight>()) {
       TRY_VOID(roles::check_author(step, context_.self(), request_.licence.licence));
@@ -238,6 +249,7 @@ void RecordCatalogues::start() {
     roles::WriteSet step = context_.step();
     next_right_ = roles::sweep_catalogues(step, next_right_, context_.now());
     next_team_ = roles::sweep_team_grants(step, next_team_, context_.now());
+    next_bars_ = roles::sweep_bars(step, next_bars_, context_.now());
     roles::release_due_holds(step, std::min(context_.now(), context_.chains().heights().sup_time));
     if (!step.writes().empty()) context_.write(step, [] {});
     for (const auto& row :

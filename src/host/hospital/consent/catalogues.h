@@ -36,6 +36,7 @@ class RecordCatalogues {
   roles::VerifiedLicences licences_;
   roles::StampCache stamps_;
   roles::ConsoleCursor next_file_, next_right_, next_team_;
+  Bytes next_bars_;
 };
 
 }  // namespace caduceus

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/emergency/handed_reads.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/restore/endings_journal.h"
+#include "core/roles/hospital/state/bars.h"
 #include "core/roles/hospital/state/emergency_rows.h"
 #include "host/hospital/consent/record_access.h"
 #include "host/hospital/patients/record_visits.h"
@@ -93,8 +94,12 @@ void RecordAnswers::emergency(const RecordCall& call, EmergencyRequest request) 
     auto handed = link ? roles::handed_token(context_.step(), request, reader, link->agreement.factors()) : std::nullopt;
     if (handed) read->handed = std::move(handed->token);
     if (link) read->list_factor = catalogue_factor(link->agreement.factors());
-    const auto lasts = [this, still, until = handed ? handed->until : Time(UINT64_MAX)]() -> Checked<void> {
-      if (context_.now() >= until) return reject(Reject::emergency_expired);
+    // A report also ends an answer that is under way.
+    const auto lasts = [this, still, owner = request.scope.patient, licence = request.licence.licence,
+                        committed = view.committed->committed,
+                        right = handed ? std::optional(handed->right) : std::nullopt]() -> Checked<void> {
+      TRY_VOID(roles::check_bars(context_.step(), owner, licence.doctor, committed));
+      if (right) TRY_VOID(roles::right_in_force(context_.step(), *right, reader_view(context_, licence)));
       return still();
     };
     check_and_decide(call, {std::make_unique<EmergencyAccess>(context_, request, view, std::move(*read)), lasts});

@@ -143,7 +143,7 @@ void RecordSlots::on(const RecordCall& call, roles::BringSlot bring) {
 
 void RecordSlots::take(const RecordCall& call, const std::shared_ptr<Arrival>& arrival) {
   const auto shares = context_.shares();
-  if (!shares && shares.error() == Reject::custody_none) return context_.refuse(call, Reject::custody_none);
+  if (!arrival->bars && !shares && shares.error() == Reject::custody_none) return context_.refuse(call, Reject::custody_none);
   const bool is_too_much =
       arrival->slot && !arrival->is_verified && (!context_.has_room() || !verified_.take(to_string(call.caller), 1, context_.now()));
   if (is_too_much) return context_.refuse(call, Reject::hospital_busy);
@@ -236,13 +236,19 @@ void RecordSlots::on(const RecordCall& call, const roles::AskSlot& ask) {
       [this, call, ask, is_doctor = issuer->has_value()](const Checked<void>& licensed) {
         if (!licensed) return context_.refuse(call, licensed.error());
         if (roles::patient_standing(context_.step(), ask.patient).is_closed()) return context_.refuse(call, Reject::patient_left);
-        find(ask.patient, ask.hash, patience_to_give, [this, call, is_doctor](const Found& slot) { give(call, slot, is_doctor); });
+        // A barred doctor hears of it before entering the PIN.
+        const auto allowed = is_doctor ? roles::check_bars(context_.step(), ask.patient, call.caller, context_.now()) : Checked<void>();
+        if (!allowed) return context_.refuse(call, allowed.error());
+        find(ask.patient, ask.hash, patience_to_give,
+             [this, call, slot_hash = ask.hash, is_doctor](const Found& slot) { give(call, slot_hash, slot, is_doctor); });
       });
 }
 
-void RecordSlots::give(const RecordCall& call, const Found& slot, bool is_doctor) {
+void RecordSlots::give(const RecordCall& call, const Bytes32& slot_hash, const Found& slot, bool is_doctor) {
   if (!slot) return context_.refuse(call, slot.error());
-  if (!given_.take(to_string(call.caller), 1, context_.now())) return context_.refuse(call, Reject::emergency_limit);
+  const std::string caller = to_string(call.caller), fetch = caller + to_hex(slot_hash);
+  const bool is_counted = fetches_.has_used(fetch, context_.now()) || given_.take(caller, 1, context_.now());
+  if (!is_counted || !fetches_.take(fetch, 1, context_.now())) return context_.refuse(call, Reject::emergency_limit);
   context_.answer(call, roles::response_with(roles::RawBytes{(*slot)->encoded().value}));
   // The holder decodes the lock of scan files, which may be long, while the doctor does.
   if (is_doctor) context_.work([kept = *slot](RecordContext::Worker& /*own*/) { return kept->loaded({}).has_value(); }, [](bool) {});

@@ -32,7 +32,8 @@ class KeptSlot {
 class RecordSlots {
  public:
   // These count for each caller in a day (§10).
-  static constexpr std::uint64_t most_given = 50;
+  static constexpr std::uint64_t most_given = 50;  // different slots
+  static constexpr std::uint64_t most_fetches = 100;  // of one slot, which is more than a doctor can unlock in a day
   static constexpr std::uint64_t most_verified = 10;
 
   RecordSlots(RecordContext& context, RecordEndings& endings) : context_(context), endings_(endings) {}
@@ -69,7 +70,7 @@ class RecordSlots {
   };
 
   std::shared_ptr<KeptSlot> remember(const Identity& patient, const Bytes32& slot, roles::EncodedSlot encoded);
-  void give(const RecordCall& call, const Found& slot, bool is_doctor);
+  void give(const RecordCall& call, const Bytes32& slot_hash, const Found& slot, bool is_doctor);
   void take(const RecordCall& call, const std::shared_ptr<Arrival>& arrival);
   void check(const RecordCall& call, const std::shared_ptr<Arrival>& arrival);
   void store(const RecordCall& call, const Arrival& arrival);
@@ -83,6 +84,7 @@ class RecordSlots {
   RecordContext& context_;
   RecordEndings& endings_;
   DailyBudget given_{most_given, most_callers};
+  DailyBudget fetches_{most_fetches, most_callers};
   DailyBudget verified_{most_verified, most_callers};
   std::deque<std::pair<Bytes32, std::shared_ptr<KeptSlot>>> decoded_;  // the oldest first
   Bytes watched_;                                                      // patients before this place were looked at

@@ -100,7 +100,7 @@ TEST_F(record_vault, gives_the_slot_to_her_and_to_licensed_doctors_at_a_limited_
   longer.licence.expires = longer.licence.expires + 1;
   EXPECT_EQ(fetch(lee.identity(), longer), name(Reject::signature_invalid));
   EXPECT_EQ(refusal(1, lee.identity(), roles::AskSlot{patient(), {}, lee.licence}), name(Reject::keyslot_unknown));
-  for (std::uint64_t i = 0; i < RecordSlots::most_given; ++i) ASSERT_EQ(fetch(lee.identity(), lee.licence), "");
+  for (std::uint64_t i = 0; i < RecordSlots::most_fetches; ++i) ASSERT_EQ(fetch(lee.identity(), lee.licence), "");
   EXPECT_EQ(fetch(lee.identity(), lee.licence), name(Reject::emergency_limit));
   EXPECT_EQ(fetch(chen.identity(), chen.licence), "");
   revoke(chen);

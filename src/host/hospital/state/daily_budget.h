@@ -30,6 +30,9 @@ class DailyBudget {
     used += bytes;
     return true;
   }
+  [[nodiscard]] bool has_used(const std::string& network, Time now) const {
+    return day_ == now.value() / 86'400'000 && used_.contains(network);
+  }
 
  private:
   std::uint64_t bytes_;

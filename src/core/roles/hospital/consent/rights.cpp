@@ -5,6 +5,7 @@
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/history.h"
+#include "core/roles/hospital/state/bars.h"
 #include "core/roles/hospital/state/name_changes.h"
 
 namespace caduceus::roles {
@@ -29,6 +30,8 @@ Checked<void> check_basis(const WriteSet& step, const KnownRight& right, const R
   const auto* const emergency = std::get_if<KnownEmergency>(&right.basis);
   if (emergency == nullptr) return check_author(step, view.hospital, view.licence);
   if (view.now >= right.until) return reject(Reject::emergency_expired);
+  TRY_VOID(check_bars(step, right.patient, emergency->unlocked_by.value.value_or(emergency->reader), emergency_began(right.until),
+                      emergency->handover));
   const bool has_slot = emergency->slot && std::ranges::count(view.keyslots(right.patient), *emergency->slot) > 0;
   if (step.get(replaced_patients, right.patient)) return reject(Reject::patient_moved);
   if (!has_slot) return reject(Reject::emergency_marks);
@@ -98,7 +101,7 @@ Checked<void> admit_grant(WriteSet& step, const GrantRequest& request, const Ope
 void admit_emergency(WriteSet& step, const EmergencyRight& right, const VerifiedEmergency& verified, Time now) {
   const Identity &patient = right.request.scope.patient, &reader = right.request.licence.licence.doctor;
   const KnownRight known{emergency_right_id(patient, right.request.htxu), patient, verified.until,
-                         KnownEmergency{reader, verified.slot, right.handover}};
+                         KnownEmergency{reader, verified.slot, right.handover, {verified.unlocked_by}}};
   step.put(known_rights, {patient, known.id}, known);
   add_reader(step, known, reader);
   record_listing(step, right.request, now);

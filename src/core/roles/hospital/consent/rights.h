@@ -55,7 +55,7 @@ struct ReaderView {
   std::function<std::vector<Bytes32>(const Identity& patient)> keyslots{};  // that MED names
 };
 // Returns a right that this reader has shown, if it still holds.
-// Errors: right_unknown, team_other, emergency_expired, emergency_marks; those of check_in_force() and check_author().
+// Errors: right_unknown, team_other, emergency_expired, emergency_barred, emergency_marks; those of check_in_force() and check_author().
 [[nodiscard]] Checked<KnownRight> right_in_force(const WriteSet& step, const RightId& id, const ReaderView& view);
 
 }  // namespace caduceus::roles

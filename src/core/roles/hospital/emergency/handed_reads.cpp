@@ -33,7 +33,7 @@ std::optional<HandedToken> handed_token(const WriteSet& step, const EmergencyReq
     if (emergency == nullptr || !emergency->handover || !right_in_force(step, right.id, view)) continue;
     SecretKey token = handover_token(list_token(link, emergency->slot.value()), *emergency->handover);
     if (declassify(equal_in_constant_time(request.proofs.items.front(), reading_proof(token, request))) != 0) {
-      return HandedToken{std::move(token), right.until};
+      return HandedToken{std::move(token), right.id};
     }
   }
   return std::nullopt;

@@ -13,7 +13,7 @@ namespace caduceus::roles {
 
 struct HandedToken {
   SecretKey token{};  // τ′
-  Time until{};
+  RightId right{};
 };
 // Returns the hand-over in force under whose token this read request is proved, if there is one.
 [[nodiscard]] std::optional<HandedToken> handed_token(const WriteSet& step, const EmergencyRequest& request, const ReaderView& view,

@@ -7,8 +7,10 @@
 #include "core/roles/hospital/mail/notifications.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/records/hidden_records.h"
+#include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/opaque_log.h"
 #include "core/roles/hospital/records/patient_file.h"
+#include "core/roles/hospital/state/bars.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/emergency_rows.h"
 #include "core/roles/hospital/state/patient_rows.h"
@@ -16,16 +18,51 @@
 namespace caduceus::roles {
 namespace {
 
+constexpr Table<OpeningsKey, std::uint32_t> card_openings{hospital_table::card_openings};
+
+enum class OpeningQuota : std::uint8_t { fingers, cards };
+
 struct OpeningsLimit {
+  Table<OpeningsKey, std::uint32_t> counts;
   OpeningsKey key;
   std::uint32_t most = 0;
 };
 
-std::array<OpeningsLimit, 2> limits_of(const EmergencyRequest& request, Time now) {
+// Only a comparison is bound to the lock that the nonce names. A keyslot of version 1 or 2 is given out whatever the nonce says.
+OpeningQuota quota_of_comparison(const EmergencyRequest& request) {
+  return threshold::lock_in(request.scope.nonce).kind == threshold::ScanKind::card ? OpeningQuota::cards : OpeningQuota::fingers;
+}
+
+std::vector<OpeningsLimit> limits_of(const EmergencyRequest& request, OpeningQuota quota, Time now) {
   const Licence& licence = request.licence.licence;
   const std::uint64_t day = now.value() / day_length;
-  return {{{{day, licence.hospital, request.scope.patient}, most_openings_of_backer},
-           {{day, licence.doctor, std::nullopt}, most_openings_of_doctor}}};
+  const OpeningsKey of_doctor{day, licence.doctor, std::nullopt};
+  if (quota == OpeningQuota::cards) return {OpeningsLimit{card_openings, of_doctor, most_card_openings_of_doctor}};
+  return {OpeningsLimit{openings, {day, licence.hospital, request.scope.patient}, most_openings_of_backer},
+          OpeningsLimit{openings, of_doctor, most_openings_of_doctor}};
+}
+
+Checked<void> check_openings_left(const WriteSet& step, const EmergencyRequest& request, OpeningQuota quota, Time now) {
+  for (const OpeningsLimit& limit : limits_of(request, quota, now)) {
+    if (step.get(limit.counts, limit.key).value_or(0) >= limit.most) return reject(Reject::emergency_limit);
+  }
+  return {};
+}
+
+Checked<void> count_opening(WriteSet& step, const EmergencyRequest& request, OpeningQuota quota, Time now) {
+  TRY_VOID(check_openings_left(step, request, quota, now));
+  for (const OpeningsLimit& limit : limits_of(request, quota, now))
+    step.put(limit.counts, limit.key, step.get(limit.counts, limit.key).value_or(0) + 1);
+  return {};
+}
+
+// A hospital that has never seen the patient's card cannot write to them. Their wallet asks every member for its log.
+LogEntry add_unlock_to_log(WriteSet& step, const EmergencyRequest& request, Time now) {
+  const Identity& patient = request.scope.patient;
+  LogEntry entry = AccessLog(step).add(patient, request, now);
+  if (step.get(slot_cards, patient) || active_visit_of(step, patient))
+    announce(step, {patient, NewAccess{entry.number}}, NotificationKind::emergency);
+  return entry;
 }
 
 bool was_answered(const EmergencyMemory& memory, const EmergencyRequest& request) {
@@ -41,17 +78,12 @@ void erase_slots_but(WriteSet& step, const Identity& patient, std::span<const By
 
 }  // namespace
 
-Checked<void> check_openings_left(const WriteSet& step, const EmergencyRequest& request, Time now) {
-  for (const OpeningsLimit& limit : limits_of(request, now)) {
-    if (step.get(openings, limit.key).value_or(0) >= limit.most) return reject(Reject::emergency_limit);
-  }
-  return {};
-}
-
-Checked<void> count_opening(WriteSet& step, const EmergencyRequest& request, Time now) {
-  TRY_VOID(check_openings_left(step, request, now));
-  for (const OpeningsLimit& limit : limits_of(request, now)) step.put(openings, limit.key, step.get(openings, limit.key).value_or(0) + 1);
-  return {};
+void log_unlock(WriteSet& step, const EmergencyRequest& request, Time now) {
+  const TransactionHash& htxu = request.htxu;
+  if (request.scope.patient.role != Role::patient) return;  // It is a lookup.
+  if (step.get(listed_emergencies, htxu) || step.get(comparison_attempts, htxu) || step.get(emergency_memories, htxu)) return;
+  step.put(listed_emergencies, htxu, Byte{1});
+  add_unlock_to_log(step, request, now);
 }
 
 Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& self, const EmergencyRequest& request,
@@ -59,6 +91,7 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
   TRY_VOID(check_committed(self, request, view));
   const Identity& patient = request.scope.patient;
   if (patient_standing(step, patient).is_closed()) return reject(Reject::patient_left);
+  TRY_VOID(check_bars(step, patient, view.committed->doctor, view.committed->committed));
   EmergencyRead read;
   if (auto memory = step.get(emergency_memories, request.htxu)) read.memory = *std::move(memory);
   if (request.kind == EmergencyKind::open) {
@@ -66,7 +99,7 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
     if (!read.keyslot) return reject(matching_slots_of(step, patient).empty() ? Reject::keyslot_unknown : Reject::keyslot_version);
     // AcceptedEmergency::check() refuses a tx_ur that is used up, whatever is left today.
     const bool is_used_up = read.memory.answered.items.size() >= EmergencyMemory::most_openings;
-    if (!is_used_up && !was_answered(read.memory, request)) TRY_VOID(check_openings_left(step, request, view.now));
+    if (!is_used_up && !was_answered(read.memory, request)) TRY_VOID(check_openings_left(step, request, OpeningQuota::fingers, view.now));
     return read;
   }
   read.records = records_at(step, patient, request.scope.records.items, request.time);
@@ -106,7 +139,7 @@ Checked<std::optional<LogEntry>> record_emergency(WriteSet& step, const Emergenc
                                                   const EmergencyMemory& to_persist, Time now) {
   if (to_persist.answered.items.size() == before.answered.items.size()) return std::nullopt;
   const Identity& patient = request.scope.patient;
-  TRY_VOID(request.kind == EmergencyKind::open ? count_opening(step, request, now)
+  TRY_VOID(request.kind == EmergencyKind::open ? count_opening(step, request, OpeningQuota::fingers, now)
                                                : count_read(step, request.licence.licence.doctor, patient, now));
   step.put(emergency_memories, request.htxu, to_persist);
   if (request.kind == EmergencyKind::read && log_if_held(step, patient, request, request.scope.records.items, now)) return std::nullopt;
@@ -164,7 +197,9 @@ Checked<void> check_opening(const WriteSet& step, const Identity& self, const Em
   if (request.kind != EmergencyKind::open) return reject(Reject::emergency_kind);
   TRY_VOID(check_committed(self, request, view));
   if (patient_standing(step, request.scope.patient).is_closed()) return reject(Reject::patient_left);
-  return step.get(comparison_attempts, request.htxu) ? Checked<void>() : check_openings_left(step, request, view.now);
+  TRY_VOID(check_bars(step, request.scope.patient, view.committed->doctor, view.committed->committed));
+  if (step.get(comparison_attempts, request.htxu)) return {};
+  return check_openings_left(step, request, quota_of_comparison(request), view.now);
 }
 
 Checked<void> verify_opening(const G1& ppub, const EmergencyRequest& request, const EmergencyView& view) {
@@ -191,12 +226,8 @@ Checked<void> check_guess(const WriteSet& step, const BeginComparison& begin, co
 Checked<CountedAttempt> count_attempt(WriteSet& step, const EmergencyRequest& request, Time now) {
   CountedAttempt counted{step.get(comparison_attempts, request.htxu).value_or(0), std::nullopt};
   if (counted.before == 0) {
-    TRY_VOID(count_opening(step, request, now));
-    const Identity& patient = request.scope.patient;
-    counted.entry = AccessLog(step).add(patient, request, now);
-    // A holder that has never seen her card cannot write to her. Her wallet asks every member for its log.
-    if (step.get(slot_cards, patient) || active_visit_of(step, patient))
-      announce(step, {patient, NewAccess{counted.entry->number}}, NotificationKind::emergency);
+    TRY_VOID(count_opening(step, request, quota_of_comparison(request), now));
+    counted.entry = add_unlock_to_log(step, request, now);
   }
   step.put(comparison_attempts, request.htxu, static_cast<std::uint16_t>(counted.before + 1));
   return counted;

@@ -15,9 +15,11 @@
 
 namespace caduceus::roles {
 
-// §10, R21: openings a day at the hospital that is asked.
+// §10, R21: openings a day at the hospital that is asked. The first two count guesses at a finger or a scan. A card has 80 bits, which
+// nobody can guess, so it counts only for the doctor, and apart from fingers.
 constexpr std::uint32_t most_openings_of_backer = 3;  // of one patient's index, by one backing hospital
 constexpr std::uint32_t most_openings_of_doctor = 10;  // of all patients'
+constexpr std::uint32_t most_card_openings_of_doctor = 50;
 
 // Names a count of openings: those of a doctor, or those that a hospital backed of one patient's index.
 struct OpeningsKey {
@@ -41,7 +43,7 @@ struct EmergencyRead {
 };
 // Reads what the request needs, after check_committed(): who has no committed tx_ur learns nothing of the patient (R22).
 // A record that was withdrawn counts as erased, and one that the patient has excluded as unknown.
-// Errors: those of check_committed(), keyslot_unknown, keyslot_version (her slot is opened by §13), emergency_limit, and those of
+// Errors: those of check_committed(), emergency_barred, keyslot_unknown, keyslot_version (her slot is opened by §13), emergency_limit, and those of
 // check_any_is_here().
 [[nodiscard]] Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& self, const EmergencyRequest& request,
                                                        const EmergencyView& view);
@@ -51,10 +53,9 @@ struct EmergencyRead {
 [[nodiscard]] Checked<std::optional<LogEntry>> record_emergency(WriteSet& step, const EmergencyRequest& request,
                                                                 const EmergencyMemory& before, const EmergencyMemory& to_persist, Time now);
 
-// Checks that doctor and backing hospital have an opening left today (R21). Errors: emergency_limit.
-[[nodiscard]] Checked<void> check_openings_left(const WriteSet& step, const EmergencyRequest& request, Time now);
-// Takes one of them. Errors: emergency_limit.
-[[nodiscard]] Checked<void> count_opening(WriteSet& step, const EmergencyRequest& request, Time now);
+// Logs the unlock request of a patient who need not be linked here, unless the log has it, and tells the patient if the hospital can.
+// REQUIRES: the request was verified.
+void log_unlock(WriteSet& step, const EmergencyRequest& request, Time now);
 
 // Takes no tokens of this patient any more that are bound to no keyslot (R20). REQUIRES: her signature was verified.
 void retire_tokens(WriteSet& step, const RetireTokens& retirement);
@@ -97,7 +98,7 @@ enum class SlotSource : std::uint8_t { patient, doctor };
 void settle_slots(WriteSet& step, const Identity& patient, const AwaitedSlot& awaited, std::span<const Bytes32> named);
 
 // Checks that SUP has committed this request as an opening, and that the holder may take part today. Nothing of the
-// patient is looked at before (R22). Errors: Reject::emergency_kind, emergency_limit; as check_committed().
+// patient is looked at before (R22). Errors: Reject::emergency_kind, emergency_barred, emergency_limit; as check_committed().
 [[nodiscard]] Checked<void> check_opening(const WriteSet& step, const Identity& self, const EmergencyRequest& request,
                                           const EmergencyView& view);
 // Verifies the signatures of licence and request. Errors: as verify_licence(), and as verify() of a request.

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/mail/notifications.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/records/search_index.h"
+#include "core/roles/hospital/state/bars.h"
 #include "core/roles/hospital/state/endings.h"
 #include "core/roles/hospital/state/name_changes.h"
 
@@ -116,6 +117,7 @@ void record_move(WriteSet& step, NameMove move, Time now) {
   if (move.before == move.successor) return step.erase(replaced_patients, move.before);
   if (!step.get(replaced_patients, move.before)) count_as_patient(step, move.before, false);
   set_successor(step, move.before, move.successor);
+  pass_bars_on(step, move.before, move.successor, now);
   step.put(predecessors, {move.successor, move.before}, Byte{0});
   if (!retirement_of(step, move.before)) step.erase(retirements, move.before);
   if (move.is_own) retire_name(step, move.before, {move.successor, move.before, true});

@@ -19,8 +19,9 @@ struct KnownEmergency {
   Identity reader{};
   std::optional<Bytes32> slot{};  // H(Keyslot); none once the patient's link has ended
   std::optional<HandoverChain> handover{};
+  Tail<Identity> unlocked_by{};  // the doctor of the original unlock; release 0.4.0 did not keep it
 
-  static auto fields(auto& self, auto visit) { return visit(self.reader, self.slot, self.handover); }
+  static auto fields(auto& self, auto visit) { return visit(self.reader, self.slot, self.handover, self.unlocked_by); }
 };
 struct KnownAuthor {
   Licence licence{};

@@ -31,6 +31,7 @@
   X(32, lost_groups, backed_up)                \
   X(33, openings, backed_up)                   \
   X(43, patients_bars, backed_up)              \
+  X(44, card_openings, backed_up)              \
   X(34, retired_tokens, backed_up)             \
   X(35, doctor_backings, backed_up)            \
   X(35, confirmation_rule, backed_up)          \
@@ -95,6 +96,7 @@
   X(121, holders_by_expiry, backed_up)         \
   X(122, number_table_state, backed_up)        \
   X(123, refused_merges, backed_up)            \
+  X(45, missing_care, backed_up)               \
   X(126, own_progress, backed_up)              \
   X(127, lost_periods, backed_up)              \
   X(128, mirrored_files, backed_up)            \
