@@ -69,8 +69,9 @@ struct FedHospital : HospitalTables {
       return response_with(RawBytes{bodies.at(system_record(view, ask->record).value().body)});
     if (const auto ask = request.as<WriteIntake>()) return store({*ask});
     if (const auto ask = request.as<WriteFeed>()) return store(*ask);
-    return answer_plainly<MatchPeople, MergeNumbers, ListJoined, FindNumbers, BindNumber, ListRefusedMerges, ListFeeds, ListFeedEvents,
-                          WatchFeed, CheckUnmatched, ListSystemRecords, AskRestrictedFate>(request);
+    return answer_plainly<MatchPeople, MergeNumbers, ListJoined, FindNumbers, BindNumber, ListRefusedMerges, ListMissingCare,
+                          SettleMissingCare, ListFeeds, ListFeedEvents, WatchFeed, CheckUnmatched, ListSystemRecords, AskRestrictedFate>(
+        request);
   }
   RecordResponse exchange(const RecordRequest& request) {
     ++round_trips;

@@ -42,7 +42,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"hospital", "Approvals"_t, "orders approve cancel-order"},
     {"hospital", "Patients without a smartphone"_t, "enrol-on-paper paper-card paper-done paper-patients"},
     {"hospital", "Leaving and death"_t, "record-death remove-patient"},
-    {"hospital", "Medical record numbers"_t, "numbers bind-number unbind-number refused-merges dismiss-merge"},
+    {"hospital", "Medical record numbers"_t, "numbers bind-number unbind-number refused-merges dismiss-merge missing-care settle-care"},
     {"hospital", "Doctors and staff"_t, "doctors hire renew name-doctor revoke reinstate reset-pin clerk lost-key"},
     {"hospital", "Records and error reports"_t, "records held import erase error-reports answer-report"},
     {"hospital", "Logs and reviews"_t, "log staff-log audit emergencies review disputes answer"},

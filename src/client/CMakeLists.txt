@@ -136,6 +136,7 @@ caduceus_library(hospital_client
           hospital/people/finger_commands.cpp hospital/desk_operations.cpp hospital/session/staff_accounts.cpp
           hospital/status/pilot_limits.cpp hospital/status/portal_note.cpp hospital/status/tls_note.cpp hospital/session/order_client.cpp
           hospital/people/order_commands.cpp hospital/people/number_commands.cpp hospital/session/patient_numbers.cpp
+          hospital/people/missing_care_commands.cpp
           hospital/records/delayed_records.cpp hospital/session/record_search.cpp hospital/members/seat_changes.cpp
           hospital/members/succession_vote.cpp hospital/succession/record_transfer.cpp hospital/succession/record_recovery.cpp
           hospital/succession/trusted_state.cpp hospital/succession/thiefs_retirements.cpp hospital/people/identifier_systems.cpp
@@ -156,8 +157,10 @@ caduceus_library(intake
 find_package(ZLIB REQUIRED)
 caduceus_library(import
   HEADERS import/batch_queue.h import/document_import.h import/folder_import.h import/import_journal.h import/import_run.h
+          import/resent_care.h
           import/import_tally.h import/import_target.h import/input_file.h import/resource_import.h import/resource_outline.h import/spool.h
   SOURCES import/batch_queue.cpp import/document_import.cpp import/folder_import.cpp import/import_journal.cpp import/import_tally.cpp
+          import/resent_care.cpp
           import/import_target.cpp import/input_file.cpp import/resource_import.cpp import/resource_outline.cpp import/spool.cpp
   USES intake formats hospital_client
   PRIVATE_USES ZLIB::ZLIB)

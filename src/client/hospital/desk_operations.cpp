@@ -61,6 +61,7 @@ std::vector<Operation<Desk>> desk_operations() {
   add_waiting_records(of_node);
   add_identifier_systems(of_node);
   add_number_commands(of_node);
+  add_missing_care_commands(of_node);
   add_hospital_directory(of_node);
   add_privacy_commands(of_node);
   add_disputes(of_node);

@@ -32,6 +32,7 @@ void add_shares(std::vector<Operation<Desk>>& table);  // shares
 void add_closing(std::vector<Operation<Desk>>& table);          // take-over, close
 void add_identifier_systems(std::vector<Operation<Desk>>& table);
 void add_number_commands(std::vector<Operation<Desk>>& table);
+void add_missing_care_commands(std::vector<Operation<Desk>>& table);
 void add_orders(std::vector<Operation<Desk>>& table);
 void add_fingers(std::vector<Operation<Desk>>& table);
 void add_invite(std::vector<Operation<Desk>>& table);

@@ -59,6 +59,9 @@ Result<bool> DocumentImport::add(const std::string& name) {
     run_.tally.skip(Skip::refused, name, Failure("it has training messages: MSH-11 must be P"_t));
     return true;
   }
+  for (const roles::NumberMatch& match : matches) {
+    if (match.member) run_.care.add(to_string(match.member->patient), member);
+  }
   TRY(const bool is_first, run_.index.mark("owner " + member));
   if (is_first) TRY_VOID(run_.lists.add(document_owners, 0, {member}));
   const formats::Heading& heading = reading->headings.front();

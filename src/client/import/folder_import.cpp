@@ -130,6 +130,16 @@ class FolderImport {
   std::uint64_t items_read_ = 0;
 };
 
+Result<void> settle_resent_care(Run& run) {
+  // Such an item may be anybody's.
+  if (run.tally.has_skipped(Skip::unreadable) || run.tally.has_skipped(Skip::conflict)) run.care.add_refusal("");
+  const ResentCare::Verdict verdict = run.care.verdict();
+  TRY_VOID(run.target.settle(verdict.settled));
+  if (!verdict.settled.empty()) run.tally.totals.care_settled = verdict.settled.size();
+  if (verdict.unsettled > 0) run.tally.totals.care_unsettled = verdict.unsettled;
+  return {};
+}
+
 }  // namespace
 
 Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tally, std::size_t threads, const std::string& charset) {
@@ -141,11 +151,14 @@ Result<void> import_folder(const ImportPaths& paths, Target& target, Tally& tall
   TRY(Spool lists, Spool::create(paths.scratch));
   TRY(Spool index, Spool::create(paths.scratch));
   TRY(Journal journal, Journal::open(paths.journal, paths.scratch));
+  TRY(const std::vector<Identity> awaited, target.awaited_patients());
   const fs::path root = is_directory ? input : input.parent_path();
-  Run run{root, paths.scratch, target, tally, std::move(journal), std::move(lists), std::move(index), BatchQueue(threads), charset};
+  Run run{root,    paths.scratch,      target, tally, std::move(journal), std::move(lists), std::move(index), BatchQueue(threads),
+          charset, ResentCare(awaited)};
   FolderImport folder(run);
   TRY_VOID(folder.list(is_directory ? fs::path() : input.filename()));
   TRY_VOID(folder.import());
+  TRY_VOID(settle_resent_care(run));
   fs::remove(paths.journal, error);
   return {};
 }

@@ -36,6 +36,8 @@ std::string bundle(const std::string& first, const std::string& second) {
 struct NotingTarget final : Target {
   std::vector<Ids> calls;
   std::vector<std::string> dates;
+  std::vector<Identity> awaited;
+  Ids settled;
   std::size_t matches = 0;
   std::size_t most_calls = SIZE_MAX;
   std::function<void(const Ids&)> before_call = [](const Ids& /*ids*/) {};
@@ -70,6 +72,11 @@ struct NotingTarget final : Target {
     return std::vector<IntakeOutcome>(documents.size(), {IntakeOutcome::Status::written});
   }
   [[nodiscard]] std::uint64_t records_written() const override { return 0; }
+  Result<std::vector<Identity>> awaited_patients() override { return awaited; }
+  Result<void> settle(std::span<const Identity> patients) override {
+    for (const Identity& one : patients) settled.insert(one.name.value);
+    return {};
+  }
 };
 
 struct folder_import : testing::Test {

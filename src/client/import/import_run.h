@@ -4,6 +4,7 @@
 #include "client/import/batch_queue.h"
 #include "client/import/import_journal.h"
 #include "client/import/import_target.h"
+#include "client/import/resent_care.h"
 
 namespace caduceus::importing {
 
@@ -17,6 +18,7 @@ struct Run {
   Spool index;  // has few items for each key
   BatchQueue queue;
   std::string charset;  // of text that is not UTF-8 and declares none
+  ResentCare care;
   std::uint64_t queued = 0;  // items in `lists` that are to be sent
   std::uint64_t dequeued = 0;
 
@@ -55,7 +57,7 @@ class Batch {
     receipt_.places.push_back(std::move(where));
     bytes_ += bytes;
   }
-  void end_part(const Bytes32& digest) { receipt_.parts.emplace_back(inputs_.size(), digest); }
+  void end_part(const Bytes32& digest) { receipt_.parts.push_back({inputs_.size(), digest, last_member_.value_or("")}); }
   [[nodiscard]] bool is_full() const { return bytes_ >= full_bytes || inputs_.size() >= full_inputs; }
 
   // Passes the batch to the queue. The node has it after BatchQueue::finish().
@@ -72,19 +74,25 @@ class Batch {
   }
 
  private:
+  struct SentPart {
+    std::size_t end = 0;  // among the inputs
+    Bytes32 digest{};
+    std::string member{};
+  };
   struct Receipt {
     std::vector<std::string> places{};
-    std::vector<std::pair<std::size_t, Bytes32>> parts{};  // each one's end among the inputs, and its digest
+    std::vector<SentPart> parts{};
     std::uint64_t percent = 0;
 
     // Journals only the parts that the node has whole, so that a resumed import reports the others again.
     [[nodiscard]] Result<void> count(Run& run, std::span<const IntakeOutcome> outcomes) const {
       std::size_t i = 0;
-      for (const auto& [end, digest] : parts) {
+      for (const auto& [end, digest, member] : parts) {
         bool is_whole = true;
         for (; i < end; ++i) {
           if (!places[i].empty()) run.tally.count(outcomes[i], places[i]);
           is_whole = is_whole && outcomes[i].status <= IntakeOutcome::Status::repeat;
+          if (outcomes[i].status >= IntakeOutcome::Status::unresolved) run.care.add_refusal(member);
         }
         if (is_whole) TRY_VOID(run.journal.add(digest));
       }

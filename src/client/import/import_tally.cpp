@@ -50,6 +50,8 @@ void Tally::skip(roles::NumberVerdict verdict, const clinical::Person& person, c
   skip(is_conflict(verdict) ? Skip::conflict : Skip::no_patient, remark, count);
 }
 
+bool Tally::has_skipped(Skip reason) const { return totals.skipped.contains(skip_words.at(static_cast<std::size_t>(reason)).name); }
+
 void Tally::warn(const std::string& where, const Failure& why) { note("warning", totals.warnings, {where, in_words(language_, why)}, 1); }
 
 void Tally::count(const IntakeOutcome& outcome, const std::string& where) {
@@ -95,6 +97,12 @@ Reported<FolderImportOutput> Tally::report() const {
   }
   if (totals.warnings.count > 0) {
     list_remarks(report, say(language_, "Warnings: {0}"_t, {to_string(totals.warnings.count)}), totals.warnings);
+  }
+  if (totals.care_settled)
+    report.say(say(language_, "Patients whose missing records have now arrived: {0}"_t, {to_string(*totals.care_settled)}));
+  if (totals.care_unsettled) {
+    report.say(say(language_, "Patients who stay on the list of caduceus hospital missing-care, because skipped items may be theirs: {0}"_t,
+                   {to_string(*totals.care_unsettled)}));
   }
   if (open > 0)
     report.missing =

@@ -32,7 +32,9 @@ struct FolderImportOutput {
   std::uint64_t repeated = 0;  // items that were there already
   std::map<std::string, ImportRemarks> skipped{};  // by the name of a Skip
   ImportRemarks warnings{};
-  CADUCEUS_KEYS(FolderImportOutput, files, patients, records, written, repeated, skipped, warnings);
+  // These count the imported patients whose care was missing: those who are off that list now, and those who stay on it.
+  Omittable<std::uint64_t> care_settled{}, care_unsettled{};
+  CADUCEUS_KEYS(FolderImportOutput, files, patients, records, written, repeated, skipped, warnings, care_settled, care_unsettled);
 };
 
 class Tally {
@@ -53,6 +55,7 @@ class Tally {
   void warn(const std::string& where, const Failure& why);
   // REQUIRES: the status is not `try_again`.
   void count(const IntakeOutcome& outcome, const std::string& where);
+  [[nodiscard]] bool has_skipped(Skip reason) const;
 
   // Is the only function that other threads may call.
   void tell(Wording phrase, std::initializer_list<std::string> with = {});

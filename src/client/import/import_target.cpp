@@ -26,6 +26,29 @@ Result<std::vector<roles::NumberMatch>> NodeTarget::match(std::span<const clinic
   return with_retries(tally_, [&] { return numbers_.match(people); });
 }
 
+Result<std::vector<Identity>> NodeTarget::awaited_patients() {
+  TRY(const auto rows, with_retries(tally_, [&] { return list_rows(node_, roles::ListMissingCare{}); }));
+  std::vector<Identity> patients;
+  patients.reserve(rows.size());
+  for (const roles::PatientWithMissingCare& one : rows) {
+    patients.push_back(one.patient);
+    newest_awaited_ = std::max(newest_awaited_, one.care.until);
+  }
+  return patients;
+}
+
+// The time is the node's own, so the clock of this process cannot settle a period that was noted during the import.
+Result<void> NodeTarget::settle(std::span<const Identity> patients) {
+  while (!patients.empty()) {
+    const auto some = patients.first(std::min(patients.size(), roles::SettleMissingCare::most));
+    roles::SettleMissingCare order{{}, newest_awaited_};
+    order.patients.items.assign(some.begin(), some.end());
+    TRY_VOID(with_retries(tally_, [&] { return node_.ask(order); }));
+    patients = patients.subspan(some.size());
+  }
+  return {};
+}
+
 RecordsClient& NodeTarget::own_connection() {
   const std::scoped_lock lock(mutex_);
   const std::thread::id thread = std::this_thread::get_id();

@@ -270,6 +270,7 @@ Result<void> ResourceImport::send_group(const Spool::Item& listed) {
   Group group{fields.at(1)};
   TRY(const bool is_wanted, identify(group, {fields.at(2), fields.at(3), true}, items));
   if (!is_wanted) return {};
+  if (!items.empty()) run_.care.add(group.member, group.member);
   if (std::exchange(batch_scope_, group.scope) != group.scope) TRY_VOID(batch_.send());
 
   Part part;

@@ -36,6 +36,19 @@ IntakeOutcome nothing_withdrawn(Language language) {
   return explained(Status::written, "nothing_withdrawn", why, language);
 }
 
+// A member's Patient keeps its link for good, so refusing it would stop all transactions that have it.
+void add_merge_news(IntakeOutcome& outcome, const MergeNews& news, Language language) {
+  if (!news.refusal.empty()) {
+    if (outcome.status == Status::not_member || outcome.status == Status::unresolved) outcome.status = Status::refused;
+    outcome.code = "merge_refused";
+    outcome.why = news.refusal;
+  } else if (news.lacks_records && outcome.status <= Status::outdated) {
+    const Failure why("the patients were merged, but what was sent under the prior number was not kept: send it again"_t);
+    const IntakeOutcome warning = explained(outcome.status, "send_again", why, language);
+    std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
+  }
+}
+
 class EntryWriter {
  public:
   EntryWriter(const SentEntries& entries, const EntrySubjects& subjects, NodeRows& rows, Filing& filing)
@@ -240,17 +253,12 @@ Result<std::vector<IntakeOutcome>> write_entries(NodeRows& rows, const IntakeSou
                                                  Intake::Atomicity atomicity) {
   Filing filing(rows, source);
   prefetch_named(entries, filing);
-  TRY(const auto refused_merges, follow_merges(rows, filing, entries));
+  TRY(const auto merges, follow_merges(rows, filing, entries));
   EntrySubjects subjects(entries, filing);
   TRY_VOID(subjects.match(rows));
   EntryWriter writer(entries, subjects, rows, filing);
   std::vector<IntakeOutcome> outcomes = writer.write();
-  // A member's Patient keeps its link for good, so refusing it would stop all transactions that have it.
-  for (const auto& [i, why] : refused_merges) {
-    if (outcomes[i].status == Status::not_member || outcomes[i].status == Status::unresolved) outcomes[i].status = Status::refused;
-    outcomes[i].code = "merge_refused";
-    outcomes[i].why = why;
-  }
+  for (const auto& [i, news] : merges) add_merge_news(outcomes[i], news, source.language);
   const auto has_failed = [&](const IntakeOutcome& one) {
     return one.status >= (source.retries_unresolved ? Status::unresolved : Status::refused);
   };

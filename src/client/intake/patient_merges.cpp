@@ -15,8 +15,7 @@ class PatientMerges {
   PatientMerges(NodeRows& rows, Filing& filing, const SentEntries& entries, const SentEntry& entry)
       : rows_(rows), filing_(filing), entries_(entries), entry_(entry), self_(entry.people.front().person), numbers_(rows.node()) {}
 
-  // Returns why one was refused; empty if none was.
-  Result<std::string> follow() {
+  Result<MergeNews> follow() {
     const auto patient = clinical::Value::parse(entry_.resource().text);
     const Bytes32 awaited = survivor_key(rows_, self_.id);
     if (const std::string prior = rows_.get<MergedPatientId>(awaited).value; !prior.empty() && entry_.people.front().has_lasting_id) {
@@ -31,7 +30,7 @@ class PatientMerges {
       const clinical::Person other = linked(link["other"]);
       TRY_VOID(link["type"].raw() == "replaces" ? merge(self_, other) : give_way_to(other));
     }
-    return refusal_;
+    return news_;
   }
 
  private:
@@ -54,7 +53,9 @@ class PatientMerges {
   Result<void> merge(const clinical::Person& surviving, const clinical::Person& prior) {
     if (prior.identifiers.empty()) return {};
     TRY(const roles::NumberMatch merged, numbers_.merge(surviving, prior));
-    if (is_conflict(merged.verdict)) refusal_ = explain_verdict(merged.verdict, surviving, filing_.source().language);
+    if (is_conflict(merged.verdict)) news_.refusal = explain_verdict(merged.verdict, surviving, filing_.source().language);
+    TRY(const bool lacks_records, numbers_.lacks_merged_records(merged));
+    news_.lacks_records = news_.lacks_records || lacks_records;
     return {};
   }
 
@@ -86,14 +87,14 @@ class PatientMerges {
   const SentEntry& entry_;
   const clinical::Person& self_;
   NumbersClient numbers_;
-  std::string refusal_;
+  MergeNews news_;
 };
 
 }  // namespace
 
-Result<std::map<std::size_t, std::string>> follow_merges(NodeRows& rows, Filing& filing, const SentEntries& entries) {
-  std::map<std::size_t, std::string> refused;
-  if (filing.source().is_back_catalogue) return refused;
+Result<std::map<std::size_t, MergeNews>> follow_merges(NodeRows& rows, Filing& filing, const SentEntries& entries) {
+  std::map<std::size_t, MergeNews> news;
+  if (filing.source().is_back_catalogue) return news;
   std::vector<std::size_t> patients;
   std::vector<Bytes32> keys;
   for (std::size_t i = 0; i < entries.all.size(); ++i) {
@@ -106,10 +107,9 @@ Result<std::map<std::size_t, std::string>> follow_merges(NodeRows& rows, Filing&
   }
   rows.prefetch(std::move(keys));
   for (const std::size_t i : patients) {
-    TRY(std::string why, PatientMerges(rows, filing, entries, entries.all[i]).follow());
-    if (!why.empty()) refused.emplace(i, std::move(why));
+    TRY(news[i], PatientMerges(rows, filing, entries, entries.all[i]).follow());
   }
-  return refused;
+  return news;
 }
 
 }  // namespace caduceus::intake

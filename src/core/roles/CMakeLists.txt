@@ -37,7 +37,7 @@ caduceus_library(hospital_roles
           hospital/patients/desk_codes.h hospital/patients/hospital_patients.h hospital/patients/hospital_sealed_backups.h
           hospital/patients/invitations.h hospital/patients/name_variants.h hospital/patients/number_table.h hospital/patients/numbers.h
           hospital/patients/paper_entries.h hospital/patients/representatives.h hospital/patients/retired_names.h
-          hospital/patients/retirement_alarms.h
+          hospital/patients/retirement_alarms.h hospital/patients/missing_care.h
           hospital/patients/succession_limits.h
           hospital/audit/audit_index.h hospital/audit/doctors_release.h hospital/audit/earlier_log.h hospital/audit/emergency_review.h
           hospital/audit/staff_log.h
@@ -68,6 +68,7 @@ caduceus_library(hospital_roles
           hospital/patients/invitations.cpp hospital/patients/name_variants.cpp hospital/patients/number_table.cpp
           hospital/patients/numbers.cpp hospital/patients/paper_entries.cpp hospital/patients/representatives.cpp
           hospital/patients/retired_names.cpp hospital/patients/retirement_alarms.cpp hospital/patients/succession_limits.cpp
+          hospital/patients/missing_care.cpp
           hospital/audit/audit_index.cpp hospital/audit/doctors_release.cpp hospital/audit/earlier_log.cpp
           hospital/audit/emergency_review.cpp hospital/audit/staff_log.cpp
           hospital/consent/authorship.cpp hospital/consent/catalogue_chain.cpp hospital/consent/catalogues.cpp

@@ -18,6 +18,10 @@ namespace v2 = formats::v2;
 
 Verdict not_a_member() { return {Verdict::Kind::accepted, "not_member", "the patient has not joined; nothing was kept"}; }
 
+Verdict send_again() {
+  return {Verdict::Kind::accepted, "send_again", "merged; the prior number's messages were not kept: send them again"};
+}
+
 Verdict verdict_on(const roles::NumberMatch& match, const clinical::Person& person, const std::string& if_member) {
   if (match.member) return {Verdict::Kind::accepted, if_member};
   if (match.verdict == roles::NumberVerdict::not_member) return not_a_member();
@@ -114,10 +118,19 @@ class Reception {
     const clinical::Person& patient = part.derived.heading.patient;
     const bool is_merge = message.type() == "ADT" && clinical::is_among(message.event(), {"A18", "A30", "A34", "A36", "A39", "A40", "A47"});
     if (is_merge && part.prior.empty()) return counted({Verdict::Kind::invalid, "invalid", "MRG-1 has no patient number"});
+    bool lacks_records = false;
     for (const clinical::Person& prior : part.prior) {
       TRY(Verdict followed, is_merge ? merge(patient, prior) : check_move(patient, prior));
       if (followed.kind != Verdict::Kind::accepted) return counted(std::move(followed));
+      lacks_records = lacks_records || followed.code == send_again().code;
     }
+    TRY(Verdict verdict, take_content(message, part, id, is_alone, is_merge));
+    return lacks_records && verdict.kind == Verdict::Kind::accepted ? send_again() : verdict;
+  }
+
+  Result<Verdict> take_content(const v2::Message& message, const v2::PatientPart& part, const std::string& id, bool is_alone,
+                               bool is_merge) {
+    const clinical::Person& patient = part.derived.heading.patient;
     auto read = document_of(message, part);
     if (read && !*read) {
       TRY(const auto matches, numbers_.match({&patient, 1}));
@@ -148,7 +161,8 @@ class Reception {
 
   [[nodiscard]] Result<Verdict> merge(const clinical::Person& patient, const clinical::Person& prior) const {
     TRY(const roles::NumberMatch merged, numbers_.merge(patient, prior));
-    return verdict_on(merged, patient, "merged");
+    TRY(const bool lacks_records, numbers_.lacks_merged_records(merged));
+    return lacks_records ? send_again() : verdict_on(merged, patient, "merged");
   }
 
   // Records cannot follow a visit or an account that moves away from a member, so the staff have to hear of it.

@@ -41,6 +41,12 @@ Result<roles::NumberMatch> NumbersClient::merge(const clinical::Person& survivin
   return node_.ask(roles::MergeNumbers{roles::StatedPerson::of(surviving), roles::StatedPerson::of(prior)});
 }
 
+Result<bool> NumbersClient::lacks_merged_records(const roles::NumberMatch& merged) const {
+  if (!merged.member) return false;
+  TRY(const auto listed, node_.ask(roles::ListMissingCare{merged.member->patient}));
+  return !listed.rows.items.empty() && listed.rows.items.front().care.follows_merge;
+}
+
 Result<roles::JoinedPage> NumbersClient::joined_since(std::uint64_t cursor, std::size_t most) const {
   return node_.ask(roles::ListJoined{cursor, static_cast<std::uint16_t>(std::min(most, roles::JoinedPage::most))});
 }

@@ -23,6 +23,9 @@ class NumbersClient {
   // joined. A conflict has changed no number, and is listed for the staff.
   [[nodiscard]] Result<roles::NumberMatch> merge(const clinical::Person& surviving, const clinical::Person& prior) const;
 
+  // Says whether a merge's member has records under another number that were discarded, and were not sent again since.
+  [[nodiscard]] Result<bool> lacks_merged_records(const roles::NumberMatch& merged) const;
+
   // Lists the members who got a number after this cursor; 0 lists all. A member who gets another number or new keys
   // moves to the end of the list.
   [[nodiscard]] Result<roles::JoinedPage> joined_since(std::uint64_t cursor, std::size_t most = roles::JoinedPage::most) const;

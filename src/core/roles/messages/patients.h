@@ -345,6 +345,42 @@ struct DismissMerge {
   static auto fields(auto& self, auto visit) { return visit(self.id); }
 };
 
+// A period in which a hospital may have treated a patient without storing the records.
+struct MissingCare {
+  Time from{};
+  Time until{};  // when the hospital noted it
+  bool follows_emergency = false;  // one of its doctors asked for an unlock before the patient linked
+  bool follows_merge = false;  // of a number that it did not know
+
+  static auto fields(auto& self, auto visit) { return visit(self.from, self.until, self.follows_emergency, self.follows_merge); }
+  friend bool operator==(const MissingCare&, const MissingCare&) = default;
+};
+struct PatientWithMissingCare {
+  Identity patient{};
+  MissingCare care{};
+  std::optional<PatientName> name{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.care, self.name); }
+};
+
+// Lists the patients whose records the hospital's systems have to send again.
+struct ListMissingCare {
+  std::optional<Identity> patient{};  // only this one
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.cursor); }
+};
+
+// Says that these patients' records were sent again. A period that was noted after the sending began stays.
+struct SettleMissingCare {
+  static constexpr std::size_t most = 256;
+
+  List<Identity, most> patients{};
+  Time sending_began{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.patients, self.sending_began); }
+};
+
 // Forgets some record numbers of a hospital that closes, which repeats this until the answer says that none is left.
 struct ForgetAllNumbers {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }

@@ -107,6 +107,8 @@
   X(DismissMerge,         bool,                           administrator,                 named_outage_to_write, 15, numbers, 8) \
   X(ForgetAllNumbers,     bool,                           administrator,                 named_outage_to_write, 15, numbers, 9) \
   X(CheckUnmatched,       UnmatchedPeople,                administrator,                 nothing,               60, feeds, 3) \
+  X(ListMissingCare,      ConsolePage<PatientWithMissingCare>, administrator,            nothing,               15, consent, 19) \
+  X(SettleMissingCare,    Done,                           administrator,                 nothing,               15, consent, 20) \
   X(AskSuccessor,         SuccessorToken,                 linked_patient,                nothing,               15, none, 58) \
   X(AskRetirements,       RetirementNotices,              seated_hospital,               nothing,               15, new_keys, 0) \
   X(AskRetirementAlarms,  RetirementAlarms,               administrator,                 nothing,               15, new_keys, 3) \

@@ -24,6 +24,12 @@ struct RegisterNote {
   // Spans all periods in which the hospital took no records. The first is 0 if there was none, and the second while one lasts.
   Time absent_from{}, absent_until{};
 
+  // Makes the absence span this finished period, too.
+  void widen_absence(Time from, Time until) {
+    const bool has_none = absent_from == Time(0);
+    if (has_none || absent_until != Time(0)) absent_until = std::max(absent_until, until);
+    absent_from = has_none ? from : std::min(absent_from, from);
+  }
   static auto fields(auto& self, auto visit) { return visit(self.death, self.absent_from, self.absent_until); }
   friend bool operator==(const RegisterNote&, const RegisterNote&) = default;
 };

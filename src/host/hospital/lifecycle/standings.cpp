@@ -3,6 +3,7 @@
 #include "core/base/signed_part.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/lifecycle/standings.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/records/desk_notice.h"
 #include "host/hospital/patients/record_visits.h"
 
@@ -50,7 +51,7 @@ Checked<void> RecordStandings::take(const RecordCall& call, const roles::Leave& 
       !request.choice.leaves && roles::patient_standing(step, patient).leaving(request.choice.scope).state != roles::LeaveState::none;
   TRY_VOID(roles::choose_leave(step, context_.self(), patient, request.choice, context_.now()));
   if (!step.writes().empty() && !is_undo && !endings_.has_room_for(patient)) return reject(Reject::choice_limit);
-  endings_.acknowledge(call, step, roles::response_with(roles::patient_standing(step, patient)));
+  endings_.acknowledge(call, step, roles::response_with(roles::shown_standing(step, patient)));
   return {};
 }
 

@@ -1,6 +1,7 @@
 #include "host/hospital/records/pages.h"
 
 #include "core/roles/hospital/lifecycle/standings.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/records/feeds.h"
 #include "core/roles/hospital/records/file_ranking.h"
 #include "core/roles/hospital/records/holds.h"
@@ -27,7 +28,7 @@ roles::OwnOrder ranked_own_records(const roles::WriteSet& step, const Identity& 
     return !has_later;
   });
   roles::OwnOrder order{.lost_periods = roles::lost_periods_of(step)};
-  order.standing = roles::patient_standing(step, patient);
+  order.standing = roles::shown_standing(step, patient);
   order.damaged = roles::titles_of_damaged(step, patient);
   order.holds = roles::hold_news_of(step, patient);
   if (!has_later) return order;

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/consent/catalogue_chain.h"
 #include "core/roles/hospital/consent/coverage.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/records/error_reports.h"
 #include "core/roles/hospital/records/file_ranking.h"
 #include "core/roles/hospital/records/history.h"
@@ -161,7 +162,7 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   if (cover.awaits_analysis && !is_caught_up) return reject(Reject::hospital_busy);
   CatalogueHead head{version, before.cursor, {cover.outdated_tags}};
   const bool is_excluded = std::holds_alternative<KnownEmergency>(right.basis) && has_choice(step, right.patient, subject_of(hospital));
-  if (!is_excluded) head.note = patient_standing(step, version.first).note;
+  if (!is_excluded) head.note = shown_standing(step, version.first).note;
   if (cover.awaits_analysis) head.file.second = UINT64_MAX;  // so that the next query judges again
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     if (cover.records[i].held_back == HeldBackReason::unreadable && file.records()[i].state != RecordState::withdrawn) ++head.unreadable;

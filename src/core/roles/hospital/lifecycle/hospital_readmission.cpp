@@ -12,6 +12,7 @@
 #include "core/roles/hospital/mail/notifications.h"
 #include "core/roles/hospital/patients/desk_codes.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/patients/numbers.h"
 #include "core/roles/hospital/patients/paper_entries.h"
 #include "core/roles/hospital/records/damaged_records.h"
@@ -294,6 +295,7 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
     pass_standing_on(step, hospital, one, patient, !is_own, now);
     pass_key_holder_on(step, one, patient, !is_own, now);
     pass_holds_on(step, one, patient);
+    pass_missing_care_on(step, one, patient);
     is_desks_order = is_desks_order || !is_own;
     erase_readmission(step, one);
     step.erase(wanted_records, patient);
@@ -302,7 +304,10 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
     // After a restore, the order is only the journal's.
     record_move(step, {one, patient, is_own && !step.get(ended_agreements, one)}, now);
   }
-  if (!active_visit_of(step, patient)) journal_paper_entry(step, patient, now);
+  if (!active_visit_of(step, patient)) {
+    journal_paper_entry(step, patient, now);
+    note_care_before_link(step, hospital, patient, now);
+  }
   step.put(visits, patient, visit);
   bind_reserved_numbers(step, patient, now);
   std::uint32_t batch = next_batch(step, patient);

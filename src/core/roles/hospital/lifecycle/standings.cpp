@@ -11,6 +11,7 @@
 #include "core/roles/hospital/emergency/lookup.h"
 #include "core/roles/hospital/mail/notifications.h"
 #include "core/roles/hospital/patients/desk_codes.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/patients/numbers.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/state/endings.h"
@@ -231,6 +232,8 @@ void inherit_standing(WriteSet& step, const Identity& patient, const PatientStan
   if (handed.note.absent_from != Time(0) && standing.note.absent_from == Time(0)) {
     standing.note.absent_from = handed.note.absent_from;
     standing.note.absent_until = handed.note.absent_until == Time(0) ? now : handed.note.absent_until;
+  } else if (handed.note.absent_until != Time(0)) {
+    standing.note.widen_absence(handed.note.absent_from, handed.note.absent_until);
   }
   const bool has_gone = handed.hospital.state != LeaveState::none || (handed.is_closed() && standing.account == Leaving{});
   if (has_gone && standing.hospital == Leaving{} && !step.has_under(visits, encode(patient)))
@@ -292,7 +295,7 @@ Checked<PatientStandings> handle(const RequestContext& context, const AskStandin
   PatientStandings all;
   for (const Identity& patient : request.patients.items) {
     if (context.caller != context.self && context.caller != patient) return reject(Reject::caller_other);
-    all.items.push_back(patient_standing(context.step, patient));
+    all.items.push_back(shown_standing(context.step, patient));
   }
   return all;
 }

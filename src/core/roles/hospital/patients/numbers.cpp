@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/roles/hospital/patients/desk_codes.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/patients/name_variants.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/records/history.h"
@@ -212,6 +213,8 @@ class NumberService {
       return {NumberVerdict::not_member};
     }
     if (encode(merged) != encode(before)) store_as_joined(step_, holder, merged, now_);
+    const auto was_unknown = [&](const MedicalRecordNumber& one) { return !before.has(one); };
+    if (std::ranges::any_of(declared(order.prior.numbers).items, was_unknown)) note_care_before_merge(step_, holder, now_);
     return match;
   }
 

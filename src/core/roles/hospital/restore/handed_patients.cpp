@@ -3,6 +3,7 @@
 #include <set>
 
 #include "core/roles/hospital/lifecycle/standings.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/patients/numbers.h"
 #include "core/roles/hospital/patients/paper_entries.h"
@@ -70,6 +71,8 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& hospital, con
   handed.key_holder = key_holder_of(step, holder, now);
   handed.birth_date_awaited = birth_date_awaited(step, holder);
   handed.standing = patient_standing(step, step.get(patient_standings, patient) ? patient : holder);
+  // No system will send these records again, so the period stays in the successor's note for good.
+  if (const auto care = missing_care_of(step, holder)) handed.standing.note.widen_absence(care->from, care->until);
   std::set<Identity> origins;
   for (const HeldRecord& record : records_to_transfer(step, holder)) {
     origins.insert(record.terms.hospital);
