@@ -25,7 +25,7 @@ constexpr auto task_rows = std::to_array<TaskRow>({
     {"patient", "Reading records"_t, "records summary results show read receipt export health-link"},
     {"patient", "Corrections and your own documents"_t, "error document"},
     {"patient", "heading\4Consent"_t, "requests proposal grant deny grants shared extend take-back offers decline-offer revoke"},
-    {"patient", "Access history"_t, "accesses staff-activity object dispute"},
+    {"patient", "Access history"_t, "accesses staff-activity object dispute lift-bar"},
     {"patient", "Notifications"_t, "notifications notify"},
     {"patient", "Emergency access"_t, "emergency biometrics publish exclude include exclusions name"},
     {"patient", "Backup and recovery"_t, "devices recovery recover backup restore change-passphrase replace-keys"},

@@ -77,6 +77,7 @@ wallet_unit(core chains
     session/own_standings audit/author_reads records/late_records records/earlier_logs audit/earlier_accesses records/scan_cursor
     consent/consents audit/grant_audit consent/shared_records consent/sharing_choices audit/emergency_scan records/patient_error_reports
     records/document_copies records/export_parts records/photo_metadata emergency/patient_locks emergency/patient_matching
+    audit/patient_bars audit/excerpt_reads
     account/patient_recovery emergency/patient_slot_upkeep account/patient_succession)
 wallet_unit(core clinical
   core/clinical/ text/folding text/frozen_folding text/search_terms text/typed_date text/rtf read/examinations
@@ -106,7 +107,7 @@ wallet_unit(linked client
   client/network/ address_book chain_reader joining med_places network_file node_client post receipt_file successions sup_client
   client/scan/ lock_words lookup_input
   client/patient/ records/access_logs account/desk_code session/own_entry session/leaving session/wallet_names account/patient_privacy
-    consent/pending_erasures
+    consent/pending_erasures emergency/doctor_bars
   client/patient/ audit/access_report emergency/emergency_choices emergency/emergency_index emergency/emergency_setup
     emergency/index_order emergency/slot_holders chart/patient_marks records/own_records audit/patient_dispute
     sharing/patient_exclusions sharing/patient_grants chart/patient_receipt sharing/patient_requests session/devices session/askers

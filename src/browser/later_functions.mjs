@@ -12,7 +12,7 @@ const takingOut =
   /^\d+:caduceus::(\\28anonymous[^:]*::)?(chosen_summary|summary_ips|summary_content|warn_of_sensitive_records|export_all|(create|revoke)_health_link|say_health_links|keep_link_list|follow_open_links|list_card_allergies|set_card_details)\\28/;
 
 const rarelyAsked =
-  /^\d+:caduceus::(\\28anonymous[^:]*::)?(dispute|leave_hospital|replace_keys|report_record_error|save_receipt|show_staff_activity)\\28/;
+  /^\d+:caduceus::(\\28anonymous[^:]*::)?(dispute|lift_doctors_bar|leave_hospital|replace_keys|report_record_error|save_receipt|show_staff_activity)\\28/;
 
 const [module, functionMap] = process.argv.slice(2, 4).map((file) => readFileSync(file, "utf8"));
 const [header, ...bodies] = module.split("\n (func ");

@@ -49,7 +49,7 @@ caduceus_library(patient_client
           patient/records/record_history.h patient/restore/recovery.h patient/account/replaced_keys.h patient/session/wallet.h
           patient/session/wallet_backup.h patient/session/wallet_migrations.h patient/emergency/emergency_choices.h
           patient/emergency/emergency_setup.h patient/emergency/index_order.h
-          patient/emergency/slot_holders.h
+          patient/emergency/slot_holders.h patient/emergency/doctor_bars.h
   SOURCES patient/records/access_logs.cpp patient/audit/access_report.cpp patient/audit/continuing_access.cpp
           patient/emergency/emergency_index.cpp patient/records/own_records.cpp patient/emergency/patient_biometrics.cpp
           patient/records/error_reports.cpp patient/chart/own_documents.cpp patient/chart/export_archive.cpp patient/chart/export_archive.h
@@ -58,7 +58,7 @@ caduceus_library(patient_client
           patient/session/own_entry.cpp patient/session/leaving.cpp patient/consent/patient_proposal.cpp
           patient/sync/notification_settings.cpp patient/chart/patient_receipt.cpp patient/sharing/patient_requests.cpp
           patient/account/patient_status.cpp patient/records/patient_summary.cpp patient/records/patient_summary_document.cpp
-          patient/sync/sync_command.cpp
+          patient/sync/sync_command.cpp patient/emergency/doctor_bars.cpp
           patient/sync/patient_sync.cpp patient/session/unwitnessed_choices.cpp patient/account/patient_visit.cpp
           patient/records/record_content.cpp patient/audit/staff_activity.cpp patient/account/patient_privacy.cpp
           patient/consent/pending_erasures.cpp patient/records/opaque_logs.cpp

@@ -117,6 +117,7 @@ class KeyReplacer {
     const Askers askers(old);
     std::vector<pat::EarlierAccess> accesses;
     for (const pat::Access& one : pat::accesses_of(old)) {
+      if (one.excerpt_of) continue;  // carry_over() copies these as they are.
       const Asker asker = askers.of(one);
       accesses.push_back(pat::as_earlier(old, one, asker.employer, asker.is_signed));
     }

@@ -3,6 +3,7 @@
 
 #include "client/patient/audit/continuing_access.h"
 #include "client/patient/consent/patient_links.h"
+#include "client/patient/emergency/doctor_bars.h"
 #include "client/patient/emergency/emergency_setup.h"
 #include "client/patient/records/access_logs.h"
 #include "client/patient/records/earlier_keys.h"
@@ -83,6 +84,9 @@ std::string deed_in_words(Language language, const roles::WriteSet& step, const 
     return say(language, "{0} read with your consent at {1}, for {2}: {3}"_t,
                {doctor, hospital, one_line(access.purpose), accessed_in_words(language, step, access)});
   const std::string reason = access.is_on_sup ? reason_in_words(language, access.reason) : say(language, "no reason is known"_t);
+  if (access.excerpt_of)
+    return say(language, "{0} read in an emergency ({1}) your urgent records of {2}, from the encrypted copy at {3}"_t,
+               {doctor, reason, short_name(*access.excerpt_of), hospital});
   if (access.is_lookup)
     return say(language, "{0} searched by identity number, or by name and birth date, and found you ({1})"_t, {doctor, reason});
   if (*access.emergency == EmergencyKind::open && access.lock.kind != threshold::ScanKind::file)
@@ -108,7 +112,7 @@ struct AccessesInput : ListInput {
 struct PatientAccessRow {
   Time time;
   std::string sentence, doctor, doctor_of, hospital, purpose;
-  OneOf<"consented", "looked_up", "opened", "read", "listed", "authored"> kind;
+  OneOf<"consented", "looked_up", "opened", "read", "listed", "authored", "read_excerpt"> kind;
   std::vector<std::string> records, titles;
   unsigned reason = 0;  // of an emergency: its number in the consortium's list
   bool signed_ = false, on_sup = false, in_log = false, disputed = false;
@@ -117,8 +121,9 @@ struct PatientAccessRow {
       concern;  // in the order of AccessConcern
   Omittable<std::string> grant, htxu;
   Omittable<PatientLock> opened_by;
+  Omittable<std::string> excerpt_of;  // the hospital whose urgent records were read, at the holder `hospital`
   CADUCEUS_KEYS(PatientAccessRow, time, sentence, doctor, doctor_of, hospital, purpose, kind, records, titles, reason, signed_, on_sup,
-                in_log, disputed, concern, grant, htxu, opened_by);
+                in_log, disputed, concern, grant, htxu, opened_by, excerpt_of);
 };
 
 struct PatientDisputeRow {
@@ -135,7 +140,8 @@ struct PatientEmergencyRow {
   std::vector<PatientAccessRow> accesses{};  // the oldest first
   Omittable<ContinuingAccess> continues{};
   Omittable<std::string> hospital_to_add{};  // the doctor's, if it can store nothing for the patient
-  CADUCEUS_KEYS(PatientEmergencyRow, htxu, is_seen, accesses, continues, hospital_to_add);
+  Omittable<PatientBarRow> bar{};  // each bar stands with one emergency of its doctor
+  CADUCEUS_KEYS(PatientEmergencyRow, htxu, is_seen, accesses, continues, hospital_to_add, bar);
 };
 
 struct PatientAccessesOutput {
@@ -147,7 +153,8 @@ struct PatientAccessesOutput {
   Omittable<EarlierKeysOutput> earlier_keys{};
   Omittable<std::size_t> opaque_entries{};  // reads of held records; no screen shows it
   std::vector<LinkUseRow> link_uses{};
-  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of, earlier_keys, opaque_entries, link_uses);
+  std::vector<PatientBarRow> bars{};
+  CADUCEUS_KEYS(PatientAccessesOutput, accesses, disputes, emergencies, complete, as_of, earlier_keys, opaque_entries, link_uses, bars);
 };
 
 PatientAccessRow access_row(Language language, const WriteSet& step, const pat::Access& access, const Asker& asker) {
@@ -176,23 +183,42 @@ PatientAccessRow access_row(Language language, const WriteSet& step, const pat::
   } else if (*access.emergency == EmergencyKind::open) {
     row.kind = "opened";
     row.opened_by = patient_lock(access.lock);
+  } else if (access.excerpt_of) {
+    row.kind = "read_excerpt";
+    row.excerpt_of = short_name(*access.excerpt_of);
   } else {
     row.kind = "read";
   }
   return row;
 }
 
-std::vector<PatientEmergencyRow> emergency_rows(Language language, const WriteSet& step, const Askers& askers,
-                                                std::span<const pat::Access> all) {
+// Returns the doctor's newest disputed emergency. A wallet that has adopted the bar from a hospital knows of no dispute, and gets the newest.
+std::optional<std::size_t> emergency_of_bar(std::span<const pat::EmergencyGroup> groups, const PatientBarRow& bar) {
+  std::optional<std::size_t> newest, disputed;
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    if (groups[i].accesses.front().doctor.name.value != bar.doctor) continue;
+    newest = i;
+    if (std::ranges::any_of(groups[i].accesses, &pat::Access::is_disputed)) disputed = i;
+  }
+  return disputed ? disputed : newest;
+}
+
+std::vector<PatientEmergencyRow> emergency_rows(Wallet& wallet, const Askers& askers, std::span<const pat::Access> all,
+                                                std::span<const PatientBarRow> bars) {
+  const WriteSet step = wallet.step();
+  const Language language = wallet.language();
   std::vector<PatientEmergencyRow> rows;
-  const std::vector<pat::EmergencyGroup> groups = pat::emergency_groups(all);
+  const std::vector<pat::EmergencyGroup> groups = pat::emergency_groups(step, all);
   for (const pat::EmergencyGroup& group : groups) {
     PatientEmergencyRow& row = rows.emplace_back();
     if (const auto request = group.main_request()) row.htxu = to_hex(*request);
     row.is_seen = group.is_seen(step);
-    if (const auto continuing = continuing_access(step, group, groups)) row.continues = *continuing;
+    if (const auto continuing = continuing_access(wallet, group, groups)) row.continues = *continuing;
     if (const auto hospital = pat::hospital_to_add(step, group)) row.hospital_to_add = short_name(*hospital);
     for (const pat::Access& access : group.accesses) row.accesses.push_back(access_row(language, step, access, askers.of(access)));
+  }
+  for (const PatientBarRow& bar : bars) {
+    if (const auto place = emergency_of_bar(groups, bar)) rows[*place].bar = bar;
   }
   std::ranges::reverse(rows);
   return rows;
@@ -209,7 +235,7 @@ void say_emergency_offers(const Wallet& wallet, std::span<const PatientEmergency
   }
   for (const std::string& hospital : hospitals) {
     report.say(wallet.say(
-        "Doctors of {0} cannot add to your records, not even about this emergency. To allow that, run: caduceus patient visit --hospital {0}"_t,
+        "Doctors of {0} can add to your records only while their emergency access lasts, and its systems cannot add results at all. To allow both, run: caduceus patient visit --hospital {0}"_t,
         {hospital}));
   }
 }
@@ -235,6 +261,7 @@ void omit_unreleased(const WriteSet& step, pat::Access& access, bool is_parents)
 }
 
 void leave_out_numbers(Language language, const WriteSet& step, const pat::Access& access, PatientAccessRow& row) {
+  if (access.records.empty()) return;
   const std::string numbered = accessed_in_words(language, step, access);
   if (const std::size_t at = row.sentence.rfind(numbered); at != std::string::npos)
     row.sentence.replace(at, numbered.size(), one_line(clinical::joined(row.titles, "; ")));
@@ -259,7 +286,8 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
   const bool is_parents = may_be_parents_wallet(step);
   for (pat::Access& access : shown) omit_unreleased(step, access, is_parents);
   const bool has_numbers = !input.is_saved || !is_parents;
-  report.output.emergencies = emergency_rows(wallet.language(), step, askers, shown);
+  report.output.bars = current_bar_rows(wallet);
+  report.output.emergencies = emergency_rows(wallet, askers, shown, report.output.bars);
   if (input.newest) {
     std::ranges::reverse(shown);
     shown.resize(std::min<std::size_t>(shown.size(), *input.newest));
@@ -278,7 +306,10 @@ Result<Reported<PatientAccessesOutput>> accesses(Wallet& wallet, const AccessesI
                                       reply && !step.get(pat::seen_answers, dispute.transaction.terms.htxu).has_value()});
     if (reply) report.say(htxu.substr(0, shown_digits), wallet.say("the hospital answered: {0}"_t, {one_line(*reply)}));
   }
-  if (!input.is_saved) say_emergency_offers(wallet, report.output.emergencies, report);
+  if (!input.is_saved) {
+    for (const PatientBarRow& bar : report.output.bars) say_bar(wallet, bar, report);
+    say_emergency_offers(wallet, report.output.emergencies, report);
+  }
   report.output.link_uses = say_link_uses(wallet, report);
   if (const std::size_t opaque = pat::count_opaque_entries(step); opaque > 0 && !is_parents) report.output.opaque_entries = opaque;
   report.say(wallet.say("A read that includes records that a hospital has not released yet may appear here only after their release."_t));

@@ -5,17 +5,18 @@
 
 namespace caduceus {
 
-std::optional<ContinuingAccess> continuing_access(const roles::WriteSet& step, const roles::patient::EmergencyGroup& group,
+std::optional<ContinuingAccess> continuing_access(Wallet& wallet, const roles::patient::EmergencyGroup& group,
                                                   std::span<const roles::patient::EmergencyGroup> all) {
+  const roles::WriteSet step = wallet.step();
   const Time now = wall_clock();
   const auto continuing = roles::patient::continuing_emergency(step, group, now);
-  if (!continuing) return std::nullopt;
+  if (!continuing || roles::patient::is_ended_by_bar(step, group, wallet.chains().hospitals())) return std::nullopt;
   return ContinuingAccess{continuing->until, continuing->is_ending, lock_keys(roles::patient::exposed_locks(step, all, now))};
 }
 
 void say_continuing_access(const Session& session, const roles::WriteSet& step, const ContinuingAccess& access, Report& report) {
   report.say(session.say(
-      "A dispute does not end the access. Until {0} at the latest, the doctor and any colleague to whom it is handed over can read your records, including new ones."_t,
+      "Not every hospital has ended this access yet. Until {0} at the latest, the doctor and any colleague to whom it is handed over may still read your records there, including new ones."_t,
       {to_text(access.until)}));
   if (access.is_ending) {
     report.say(session.say("The access ends as soon as your last change of card or fingerprints is active."_t));

@@ -1,7 +1,8 @@
-// Tells the patient that an emergency access continues, and what ends it. A dispute does not (docs/protocol.md §7, "Ending an access").
+// Tells the patient that an emergency access continues, and what else ends it while a hospital lacks the bar (docs/protocol.md §7, "Ending an access").
 #pragma once
 
 #include "client/operation/operation.h"
+#include "client/patient/session/wallet.h"
 #include "client/scan/lock_words.h"
 #include "core/roles/patient/audit/patient_news.h"
 
@@ -14,8 +15,8 @@ struct ContinuingAccess {
   CADUCEUS_KEYS(ContinuingAccess, until, is_ending, remove);
 };
 
-// Returns nothing if the access has ended. `all` are the wallet's emergencies.
-[[nodiscard]] std::optional<ContinuingAccess> continuing_access(const roles::WriteSet& step, const roles::patient::EmergencyGroup& group,
+// Returns nothing if the access has ended, as it has when all members have confirmed its doctor's bar. `all` are the wallet's emergencies.
+[[nodiscard]] std::optional<ContinuingAccess> continuing_access(Wallet& wallet, const roles::patient::EmergencyGroup& group,
                                                                 std::span<const roles::patient::EmergencyGroup> all);
 // Adds the sentences, with the command that ends the access.
 void say_continuing_access(const Session& session, const roles::WriteSet& step, const ContinuingAccess& access, Report& report);

@@ -7,8 +7,9 @@
 #include "client/patient/session/wallet.h"
 #include "core/roles/patient/audit/author_reads.h"
 #include "core/roles/patient/audit/emergency_scan.h"
+#include "core/roles/patient/audit/excerpt_reads.h"
 #include "core/roles/patient/audit/patient_access_list.h"
-#include "core/roles/patient/emergency/patient_matching.h"
+#include "core/roles/patient/emergency/patient_index.h"
 #include "core/roles/patient/records/patient_history.h"
 #include "core/roles/patient/records/scan_cursor.h"
 
@@ -61,23 +62,42 @@ Result<void> take_author_log(Wallet& wallet, const RecordsClient::Call& call) {
   }
 }
 
+// Takes the answer to a first AskExcerptReads, and asks for the pages after it. A wallet always asks from the start, because reads are
+// rare, and a move from earlier keys brings old ones.
+Result<void> take_excerpt_reads(Wallet& wallet, const RecordsClient::Call& call) {
+  constexpr int most_pages = 16;
+  TRY(roles::ExcerptReads page, call.result<roles::AskExcerptReads>());
+  for (int i = 0; i < most_pages; ++i) {
+    roles::WriteSet step = wallet.step();
+    for (const roles::ExcerptRead& read : page.items) pat::take_excerpt_read(step, call.hospital, read);
+    if (!step.writes().empty()) TRY_VOID(wallet.commit(step));
+    if (page.items.size() < roles::most_excerpt_reads) return {};
+    // The next page may begin with further reads of the same millisecond.
+    const Time after(std::max<std::uint64_t>(page.items.back().time.value(), 1) - 1);
+    TRY(page, wallet.hospitals().ask(call.hospital, roles::AskExcerptReads{after}));
+  }
+  return failure("its audit log was rejected"_t, Reject::access_log);
+}
+
 using HospitalCalls = std::vector<RecordsClient::Call>;
 
 // Lists the linked hospitals, and those that hold the keyslot. Any member may have helped to open a keyslot of version 3,
-// since a doctor can bring it.
+// since a doctor can bring it. After an unlock, any member may have served an excerpt.
 std::set<Identity> log_keepers(Wallet& wallet) {
   const roles::WriteSet step = wallet.step();
   const auto visited = pat::visited(step);
   std::set<Identity> all(visited.begin(), visited.end());
   const auto vault = pat::vault_of(step);
-  if (!vault) return all;
-  const std::vector<Identity> holders = vault->slot.keyslot ? vault->holders.items : wallet.chains().hospitals();
-  all.insert(holders.begin(), holders.end());
+  if (vault && vault->slot.keyslot) all.insert(vault->holders.items.begin(), vault->holders.items.end());
+  if ((vault && !vault->slot.keyslot) || pat::has_unlock_request(step)) {
+    const std::vector<Identity> members = wallet.chains().hospitals();
+    all.insert(members.begin(), members.end());
+  }
   return all;
 }
 
 roles::RecordRequest log_request(const roles::WriteSet& step, const Identity& hospital, std::uint64_t after) {
-  if (pat::has_matching_slot(step) && !pat::visit_at(step, hospital)) return roles::AskOpenings{after};
+  if (!pat::visit_at(step, hospital)) return roles::AskOpenings{after};
   return roles::AskAccesses{after};
 }
 
@@ -140,13 +160,15 @@ std::vector<Bytes> accounts_needed_for(Wallet& wallet, const HospitalCalls& logs
 }
 
 // Binds the key, and lets the linked hospitals confirm that the scan lacked no record. What fails is done the next time.
-// Authors' reads are fetched in the same round trip.
+// Authors' reads and those of excerpts are fetched in the same round trip.
 void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs, std::vector<Message>& troubles) {
   roles::WriteSet step = wallet.step();
   HospitalCalls calls;
   std::vector<std::size_t> author_calls;  // Each is followed by the call for the opaque entries.
+  const bool was_unlocked = pat::has_unlock_request(step);
   for (const RecordsClient::Call& log : logs) {
     if (log.answer<roles::Accesses>() == nullptr) continue;
+    if (was_unlocked) calls.push_back({log.hospital, roles::AskExcerptReads{}});
     auto binding = wallet.hospitals().key_binding(log.hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
     if (binding) calls.push_back({log.hospital, *std::move(binding)});
     if (!pat::visit_at(step, log.hospital)) continue;
@@ -169,6 +191,12 @@ void conclude_with_hospitals(Wallet& wallet, const HospitalCalls& logs, std::vec
     if (!read) troubles.push_back(short_name(call.hospital) + ": " + read.error());
   }
   if (const auto read = read_earlier_logs(wallet, calls); !read) troubles.push_back(read.error());
+  for (const RecordsClient::Call& call : calls) {
+    if (!call.request.is<roles::AskExcerptReads>()) continue;
+    if (const auto read = take_excerpt_reads(wallet, call); !read) troubles.push_back(short_name(call.hospital) + ": " + read.error());
+  }
+  // The earlier logs may have shown the first unlock.
+  if (!was_unlocked && pat::has_unlock_request(wallet.step())) refresh_excerpt_reads(wallet);
 }
 
 Result<void> verify_signers(Wallet& wallet) {
@@ -226,6 +254,13 @@ std::vector<Message> read_access_logs(Wallet& wallet, std::span<const Identity> 
   if (log_keepers(wallet) != keepers) return read_access_logs(wallet, reported);
   conclude_with_hospitals(wallet, logs, troubles);
   return troubles;
+}
+
+void refresh_excerpt_reads(Wallet& wallet) {
+  HospitalCalls calls;
+  for (const Identity& member : wallet.chains().hospitals()) calls.push_back({member, roles::AskExcerptReads{}});
+  wallet.hospitals().exchange_each(calls, RecordsClient::Patience::brief);
+  for (const RecordsClient::Call& call : calls) static_cast<void>(take_excerpt_reads(wallet, call));
 }
 
 Result<void> scan_emergencies(Wallet& wallet) {

@@ -1,6 +1,7 @@
 #include "client/patient/session/askers.h"
 
 #include "core/roles/patient/audit/earlier_accesses.h"
+#include "core/roles/patient/audit/excerpt_reads.h"
 
 namespace caduceus {
 namespace {
@@ -36,6 +37,10 @@ Askers::Askers(const roles::WriteSet& step) {
     const auto [place, is_new] =
         all_.try_emplace({one.hospital, one.entry.time, licence.doctor, right}, Asker{is_signed, licence.hospital});
     if (!is_new) place->second.is_signed = place->second.is_signed && is_signed;
+  }
+  for (const auto& [holder, read] : pat::excerpt_reads_of(step)) {
+    const auto unlock = step.get(pat::found_emergencies, read.htxu);
+    if (unlock) all_.try_emplace({holder, read.time, read.doctor, bytes_of(read.htxu)}, Asker{true, unlock->record.terms.hospital});
   }
 }
 

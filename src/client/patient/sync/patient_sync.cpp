@@ -3,6 +3,7 @@
 
 #include "client/patient/consent/consent_upkeep.h"
 #include "client/patient/consent/patient_links.h"
+#include "client/patient/emergency/doctor_bars.h"
 #include "client/patient/emergency/emergency_choices.h"
 #include "client/patient/emergency/emergency_index.h"
 #include "client/patient/emergency/emergency_setup.h"
@@ -25,6 +26,7 @@
 #include "client/words/messages.h"
 #include "core/chain/sup_transaction.h"
 #include "core/roles/patient/account/patient_recovery.h"
+#include "core/roles/patient/audit/patient_bars.h"
 #include "core/roles/patient/audit/patient_news.h"
 #include "core/roles/patient/emergency/patient_matching.h"
 #include "core/roles/patient/patient_devices.h"
@@ -152,7 +154,13 @@ Result<void> look_for_answer(Wallet& wallet, const pat::HeldDispute& dispute, bo
 }
 
 void look_after_disputes(Wallet& wallet, bool is_thorough, std::vector<Message>& troubles) {
-  for (const pat::HeldDispute& dispute : pat::disputes_of(wallet.step())) {
+  for (pat::HeldDispute& dispute : pat::disputes_of(wallet.step())) {
+    // The wallet shows an access as reported even if SUP did not answer then, so it has to complete that report.
+    if (is_thorough && !dispute.committed && wallet.step().has_under(pat::found_emergencies, dispute.transaction.terms.htxu)) {
+      const auto committed = commit_dispute(wallet, dispute);
+      if (committed) dispute.committed = *committed;
+      if (!committed) troubles.push_back(committed.error());
+    }
     if (dispute.committed && !dispute.is_told) note(troubles, send_dispute_words(wallet, dispute.transaction.terms.htxu, dispute));
     if (dispute.reply && !dispute.is_answered) note(troubles, look_for_answer(wallet, dispute, is_thorough));
   }
@@ -185,6 +193,18 @@ Result<void> send_revocation(Wallet& wallet, const pat::PolicyId& id, const Revo
   return wallet.commit(step);
 }
 
+Result<sup::Committed> commit_dispute(Wallet& wallet, const pat::HeldDispute& dispute) {
+  TRY(const auto outcome, wallet.chains().sup().client().submit(dispute.transaction));
+  if (const auto* const refusal = std::get_if<Refusal>(&outcome))
+    return failure("{0}: {1}"_t, {"the dispute was not made"_t, Message::of(*refusal)});
+  const auto committed = std::get<sup::Committed>(outcome);
+  WriteSet step = wallet.step();
+  pat::dispute_committed(step, dispute.transaction.terms.htxu, committed);
+  pat::bar_reported_doctor(step, dispute.transaction.terms.htxu);
+  TRY_VOID(wallet.commit(step));
+  return committed;
+}
+
 Result<void> send_dispute_words(Wallet& wallet, const TransactionHash& htxu, const pat::HeldDispute& dispute) {
   TRY(const Card card, wallet.card());
   TRY_VOID(wallet.hospitals().ask(dispute.hospital, DisputeWords{dispute.hash(), wallet.self().identity(), card.party(), dispute.words}));
@@ -213,6 +233,8 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   refresh_own_entries(wallet, options.asks_all, mail_read);
   if (mail_read) refresh_earlier_logs(wallet, options.asks_all);
   if (mail_read && synced.accesses + synced.same_openings > 0) note(synced.troubles, verify_logged_requests(wallet));
+  const bool may_have_new_reads = options.asks_all || synced.accesses + synced.same_openings > 0;
+  if (mail_read && may_have_new_reads && pat::has_current_emergency(wallet.step(), wall_clock())) refresh_excerpt_reads(wallet);
   refresh_names(wallet, synced.letters + synced.records + synced.accesses > 0);
   note(synced.troubles, send_leave_choices(wallet));
   if (mail_read) look_for_witnesses(wallet);
@@ -224,6 +246,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   if (!mail_read && own_representation(wallet.step()).has_ended(wall_clock())) TRY_VOID(tell_choices(wallet));
   TRY_VOID(mail_read);
   look_after_disputes(wallet, options.asks_all, synced.troubles);
+  note(synced.troubles, tell_bars(wallet, options.asks_all));
   send_letters(wallet, synced.troubles);
   send_error_reports(wallet, synced.troubles);
   look_for_custody(wallet);
@@ -273,7 +296,7 @@ Result<void> send_disputed_records(Wallet& wallet, const roles::patient::HeldDis
   const auto emergency = step.get(pat::found_emergencies, dispute.transaction.terms.htxu);
   if (!emergency) return {};
   std::set<pat::RecordName> names(emergency->records.items.begin(), emergency->records.items.end());
-  for (const pat::EmergencyGroup& group : pat::emergency_groups(pat::accesses_of(step))) {
+  for (const pat::EmergencyGroup& group : pat::emergency_groups(step, pat::accesses_of(step))) {
     if (group.main_request() == dispute.transaction.terms.htxu) names.merge(group.records());
   }
   if (names.empty()) return {};

@@ -16,6 +16,8 @@ void send_letters(Wallet& wallet, std::vector<Message>& troubles);
 [[nodiscard]] std::vector<roles::patient::HeldGrant> unconfirmed_revocations(const roles::WriteSet& step);
 // Sends a revocation to its hospital, which has it on disk when this returns.
 [[nodiscard]] Result<void> send_revocation(Wallet& wallet, const roles::patient::PolicyId& id, const roles::RevokeGrant& revocation);
+// Submits a dispute to SUP, which may have it already, and then bars its doctor in the wallet. tell_bars() has to follow.
+[[nodiscard]] Result<sup::Committed> commit_dispute(Wallet& wallet, const roles::patient::HeldDispute& dispute);
 // Sends a dispute's words to the hospital that backed the disputed request.
 [[nodiscard]] Result<void> send_dispute_words(Wallet& wallet, const TransactionHash& htxu, const roles::patient::HeldDispute& dispute);
 

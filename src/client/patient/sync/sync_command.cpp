@@ -1,5 +1,6 @@
 // Implements `patient sync`: one whole round, with the upkeep of the emergency index and a report of what has changed.
 #include "client/patient/consent/consent_upkeep.h"
+#include "client/patient/emergency/doctor_bars.h"
 #include "client/patient/emergency/emergency_choices.h"
 #include "client/patient/emergency/emergency_index.h"
 #include "client/patient/emergency/emergency_setup.h"
@@ -63,9 +64,10 @@ struct PatientSyncOutput {
   Omittable<std::uint64_t> rows_read{}, commits{};
   Omittable<EarlierKeysOutput> earlier_keys{};
   std::vector<OwnStanding> standings{};
+  std::vector<PatientBarRow> bars{};
   CADUCEUS_KEYS(PatientSyncOutput, letters, refused, records, accesses, replies, questions, standing, setup, enrol_again, directory,
-                replica, checked_grants, derived_again, link_changes, records_waiting, loading, rows_read, commits, earlier_keys,
-                standings);
+                replica, checked_grants, derived_again, link_changes, records_waiting, loading, rows_read, commits, earlier_keys, standings,
+                bars);
 };
 
 // Counts what changes without a letter: a page asks again when a round has another report than the one before.
@@ -130,6 +132,10 @@ Result<Reported<PatientSyncOutput>> run_sync(Wallet& wallet, const PatientSyncIn
   if (pat::vault_of(wallet.step())) report.output.setup.emplace(say_emergency_setup(wallet, report));
   report.output.earlier_keys = say_earlier_keys(wallet, report);
   report.output.standings = say_standings(wallet, report);
+  report.output.bars = current_bar_rows(wallet);
+  for (const PatientBarRow& bar : report.output.bars) {
+    if (!bar.unconfirmed.empty()) say_bar(wallet, bar, report);
+  }
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.directory = held_names(wallet.step()).version();
   if (input.has_statistics) {

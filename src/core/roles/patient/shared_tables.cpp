@@ -4,6 +4,7 @@
 
 #include "core/roles/patient/account/patient_recovery.h"
 #include "core/roles/patient/account/patient_succession.h"
+#include "core/roles/patient/audit/patient_bars.h"
 #include "core/roles/patient/audit/patient_news.h"
 #include "core/roles/patient/consent/consents.h"
 #include "core/roles/patient/consent/own_links.h"
@@ -42,6 +43,7 @@ Rank rank_of(const HeldGrant& grant) {
 Rank rank_of(const HeldDispute& dispute) {
   return milestones({dispute.is_answered, dispute.reply.has_value(), dispute.is_told, dispute.committed.has_value()});
 }
+Rank rank_of(const Bar& bar) { return (2 * bar.time.value()) + (bar.is_lifted ? 0U : 1U); }  // as Bar::replaces()
 Rank rank_of(const ReportedAccess& reported) { return milestones({reported.is_compared}); }
 Rank rank_of(const OwnLink& link) { return milestones({link.is_over, link.revocation != LinkRevocation::none, !link.url.value.empty()}); }
 Rank rank_of(const NewestCode& newest) { return newest.drawn.value(); }

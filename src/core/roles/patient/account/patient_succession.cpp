@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "core/crypto/primitives/hash.h"
+#include "core/roles/patient/audit/excerpt_reads.h"
 #include "core/roles/patient/audit/grant_audit.h"
+#include "core/roles/patient/audit/patient_bars.h"
 #include "core/roles/patient/audit/patient_news.h"
 #include "core/roles/patient/emergency/patient_locks.h"
 #include "core/roles/patient/records/patient_error_reports.h"
@@ -80,6 +82,8 @@ void carry_over(WriteSet& step, const WriteSet& old, const Identity& before, std
   for (const SeenTable& seen : {seen_records, seen_emergencies, seen_answers}) carry_rows(step, old, seen);
   carry_rows(step, old, own_names);
   carry_disputes(step, old);
+  old.for_each_under(doctor_bars, {}, [&](const auto& /*doctor*/, const Bar& bar) { keep_later_bar(step, bar); });
+  carry_rows(step, old, held_excerpt_reads);
   carry_orphaned_records(step, old);
   carry_rows(step, old, held_exclusions);
   carry_rows(step, old, own_choices);

@@ -36,7 +36,7 @@ inline constexpr Table<Identity, KeyReplacement> key_replacements{patient_table:
 // Adds the grants and emergency locks that end if this wallet's keys are replaced.
 void note_what_ends(KeyReplacement& replacement, const WriteSet& old, Time now);
 
-// Stores the old wallet's access history, and copies its disputes, its exclusions, and the records of hospitals that closed
+// Stores the old wallet's access history, and copies its disputes, bars and exclusions, and the records of hospitals that closed
 // without a successor. It can be repeated as the old wallet learns more, and never undoes a later choice of the patient.
 void carry_over(WriteSet& step, const WriteSet& old, const Identity& before, std::span<const EarlierAccess> accesses);
 

@@ -8,6 +8,7 @@
 #include "core/roles/emergency/lookup.h"
 #include "core/roles/patient/audit/author_reads.h"
 #include "core/roles/patient/audit/earlier_accesses.h"
+#include "core/roles/patient/audit/excerpt_reads.h"
 #include "core/roles/patient/audit/grant_audit.h"
 #include "core/roles/patient/records/earlier_logs.h"
 
@@ -84,6 +85,17 @@ Access access_of(const WriteSet& step, const TransactionHash& htxu, const FoundE
   access.is_on_sup = true;
   access.is_disputed = step.get(disputes, htxu).has_value();
   access.concern = AccessConcern::not_answered;
+  return access;
+}
+
+Access access_of(const WriteSet& step, const HeldExcerptRead& held, const FoundEmergency& unlock) {
+  Access access = access_of(step, held.read.htxu, unlock);
+  access.emergency = EmergencyKind::read;
+  access.hospital = held.holder;
+  access.time = held.read.time;
+  access.is_in_log = true;
+  access.concern = AccessConcern::none;
+  access.excerpt_of = held.read.hospital;
   return access;
 }
 
@@ -178,6 +190,9 @@ std::vector<Access> accesses_of(const WriteSet& step) {
   step.for_each_under(found_emergencies, {}, [&](const TransactionHash& htxu, const FoundEmergency& found) {
     if (!in_log.contains(htxu)) add(access_of(step, htxu, found));
   });
+  for (const HeldExcerptRead& one : excerpt_reads_of(step)) {
+    if (const auto unlock = step.get(found_emergencies, one.read.htxu)) add(access_of(step, one, *unlock));
+  }
   std::vector<Access> all;
   for (auto& [time, one] : by_time) all.push_back(std::move(one));
   return all;

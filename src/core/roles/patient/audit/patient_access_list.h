@@ -59,6 +59,7 @@ struct Access {
   AccessConcern concern = AccessConcern::none;
   threshold::LockName lock{};  // that an opening tried
   bool is_lookup = false;  // an opening that only asked who the patient is
+  std::optional<Identity> excerpt_of{};  // the hospital whose urgent records were read, at the holder `hospital`
 
   // Says whether the reader saw only a grant's catalogue.
   [[nodiscard]] bool is_listing() const { return grant && records.empty(); }

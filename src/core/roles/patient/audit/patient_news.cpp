@@ -1,8 +1,10 @@
 #include "core/roles/patient/audit/patient_news.h"
 
 #include <algorithm>
+#include <map>
 
 #include "core/roles/emergency/emergency_right.h"
+#include "core/roles/patient/audit/patient_bars.h"
 #include "core/roles/patient/emergency/patient_locks.h"
 #include "core/roles/patient/records/late_records.h"
 #include "core/roles/patient/records/lost_records.h"
@@ -16,17 +18,58 @@ namespace {
 
 bool is_unlock(const Access& access) { return access.emergency == EmergencyKind::open && !access.is_lookup; }
 
+// A hospital that was down logs an unlock late, so SUP's time counts.
+Time request_time_of(const WriteSet& step, const Access& access) {
+  const auto found = step.get(found_emergencies, access.htxu.value());
+  return found ? found->record.committed.time : access.time;
+}
+
 // Returns the time of the last unlock. While no log has shown one, it was at the latest when the first record was read.
 std::optional<Time> last_unlock_of(const WriteSet& step, const EmergencyGroup& group) {
   std::optional<Time> last;
   for (const Access& one : group.accesses) {
     if (one.is_lookup || (last && !is_unlock(one))) continue;
-    // A hospital that was down logs an unlock late.
-    const auto found = step.get(found_emergencies, one.htxu.value());
-    last = std::max(last.value_or(Time(0)), found ? found->record.committed.time : one.time);
+    last = std::max(last.value_or(Time(0)), request_time_of(step, one));
   }
   return last;
 }
+
+// Decides whether an access belongs to the latest emergency of its doctor.
+class EmergencyBounds {
+ public:
+  EmergencyBounds(const WriteSet& step, std::span<const Access> accesses) : step_(step), keyslot_made_(setup_of(step).changed) {
+    for (const Access& one : accesses) {
+      const auto dispute = one.is_disputed ? step.get(disputes, one.htxu.value()) : std::nullopt;
+      if (dispute) reports_.emplace(one.doctor.name.value, dispute->committed ? dispute->committed->time : dispute->transaction.terms.ts);
+    }
+  }
+
+  [[nodiscard]] bool continues(const EmergencyGroup& group, const Access& next) const {
+    constexpr std::uint64_t longest_emergency = 86'400'000;  // ms
+    if (next.time > group.accesses.front().time + longest_emergency) return false;
+    // A lookup is judged like an unlock, so that it stays with the unlock that follows it. The read of an excerpt stands for its
+    // unlock, which another hospital may have logged later.
+    if (next.emergency != EmergencyKind::open && !next.excerpt_of) return true;
+    const Time began = request_time_of(step_, group.accesses.front()), time = request_time_of(step_, next);
+    if (began < keyslot_made_ && keyslot_made_ <= time) return false;
+    // The wallet knows the time of only its newest keyslot.
+    const auto has_other_card = [&](const Access& one) { return is_by_card(one) && one.lock != next.lock; };
+    if (is_by_card(next) && std::ranges::any_of(group.accesses, has_other_card)) return false;
+    const bool has_unlock = std::ranges::any_of(group.accesses, is_unlock);
+    const auto [first, last] = reports_.equal_range(next.doctor.name.value);
+    return std::none_of(first, last, [&](const auto& report) {
+      const Time reported = report.second;
+      return reported < time && time < reported + Bar::length && (has_unlock || began <= reported);
+    });
+  }
+
+ private:
+  static bool is_by_card(const Access& access) { return is_unlock(access) && access.lock.kind == threshold::ScanKind::card; }
+
+  const WriteSet& step_;
+  Time keyslot_made_;
+  std::multimap<std::string, Time> reports_;  // by the doctor's name
+};
 
 }  // namespace
 
@@ -74,18 +117,24 @@ bool EmergencyGroup::is_seen(const WriteSet& step) const {
                              [&](const Access& one) { return one.time < disputed || step.get(seen_emergencies, *one.htxu).has_value(); });
 }
 
-std::vector<EmergencyGroup> emergency_groups(std::span<const Access> accesses) {
-  constexpr std::uint64_t longest_emergency = 86'400'000;  // ms
+std::vector<EmergencyGroup> emergency_groups(const WriteSet& step, std::span<const Access> accesses) {
+  const EmergencyBounds bounds(step, accesses);
   std::vector<EmergencyGroup> all;
   std::map<Identity, std::size_t> latest;  // by doctor
+  // The reads of excerpts, and further log entries about one request, stay with that request.
+  std::map<std::pair<TransactionHash, Identity>, std::size_t> by_request;
   for (const Access& one : accesses) {
     if (!one.htxu) continue;
-    const auto [group, is_first] = latest.try_emplace(one.doctor);
-    if (is_first || one.time > all[group->second].accesses.front().time + longest_emergency) {
-      group->second = all.size();
-      all.emplace_back();
+    const auto [own, is_new_request] = by_request.try_emplace({*one.htxu, one.doctor});
+    if (is_new_request) {
+      const auto [group, is_first] = latest.try_emplace(one.doctor);
+      if (is_first || !bounds.continues(all[group->second], one)) {
+        group->second = all.size();
+        all.emplace_back();
+      }
+      own->second = group->second;
     }
-    all[group->second].accesses.push_back(one);
+    all[own->second].accesses.push_back(one);
   }
   return all;
 }
@@ -98,6 +147,21 @@ std::optional<ContinuingEmergency> continuing_emergency(const WriteSet& step, co
   const bool is_replaced = setup_of(step).changed > *unlocked;
   if (!vault || (is_replaced && vault->is_on_med)) return std::nullopt;
   return ContinuingEmergency{*unlocked + emergency_right_life, is_replaced};
+}
+
+bool is_ended_by_bar(const WriteSet& step, const EmergencyGroup& group, std::span<const Identity> members) {
+  const auto unlocked = last_unlock_of(step, group);
+  return unlocked && is_barred_everywhere(step, group.accesses.front().doctor, *unlocked, members);
+}
+
+bool has_current_emergency(const WriteSet& step, Time now) {
+  bool is_found = false;
+  step.for_each_under(found_emergencies, {}, [&](const TransactionHash& htxu, const FoundEmergency& found) {
+    if (found.record.terms.kind != EmergencyKind::open) return true;
+    is_found = now < found.record.committed.time + emergency_right_life || (!step.get(seen_emergencies, htxu) && !step.get(disputes, htxu));
+    return !is_found;
+  });
+  return is_found;
 }
 
 std::vector<threshold::LockName> exposed_locks(const WriteSet& step, std::span<const EmergencyGroup> groups, Time now) {

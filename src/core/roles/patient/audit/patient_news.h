@@ -33,20 +33,26 @@ struct EmergencyGroup {
   // Says whether the patient has seen every access, or has disputed the emergency since.
   [[nodiscard]] bool is_seen(const WriteSet& step) const;
 };
-// Returns the oldest first. REQUIRES: the accesses are in the order of their times.
-[[nodiscard]] std::vector<EmergencyGroup> emergency_groups(std::span<const Access> accesses);
+// Returns the oldest first. An unlock begins a group of its own, which the patient can report, if its doctor was reported in the 30 days
+// before it, or if the patient has made a new keyslot since the group began. REQUIRES: the accesses are in the order of their times.
+[[nodiscard]] std::vector<EmergencyGroup> emergency_groups(const WriteSet& step, std::span<const Access> accesses);
 
-// An emergency access that its doctor, or a colleague to whom it is handed over, can still use. Only a new keyslot ends it sooner (R20).
+// An emergency access that its doctor, or a colleague to whom it is handed over, can still use at a hospital that has no bar against it.
+// A new keyslot ends it everywhere (R20).
 struct ContinuingEmergency {
   Time until;  // at the latest
   bool is_ending = false;  // The patient has made a new keyslot, which is not final yet.
 };
 [[nodiscard]] std::optional<ContinuingEmergency> continuing_emergency(const WriteSet& step, const EmergencyGroup& group, Time now);
+// Says whether all members have confirmed a bar that ends this emergency. Lifting that bar does not revive it.
+[[nodiscard]] bool is_ended_by_bar(const WriteSet& step, const EmergencyGroup& group, std::span<const Identity> members);
+// Says whether the patient has an emergency to look at, or one may still be going on. It does not read the audit logs.
+[[nodiscard]] bool has_current_emergency(const WriteSet& step, Time now);
 // Returns the fingers and scans at which a continuing emergency was unlocked. A new keyslot would carry them over, so a doctor with a copy
 // could unlock it again. All emergencies count, because a hand-over does not say which one it came from.
 [[nodiscard]] std::vector<threshold::LockName> exposed_locks(const WriteSet& step, std::span<const EmergencyGroup> groups, Time now);
 
-// Returns the hospital that endorsed an undisputed emergency, if the patient can still add it. Until then its doctors can store nothing.
+// Returns the hospital that endorsed an undisputed emergency, if the patient can still add it. Until then it can store nothing.
 [[nodiscard]] std::optional<Identity> hospital_to_add(const WriteSet& step, const EmergencyGroup& group);
 
 }  // namespace caduceus::roles::patient

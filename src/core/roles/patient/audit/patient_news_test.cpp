@@ -48,7 +48,7 @@ TEST_F(NewsTest, an_emergency_is_what_one_doctor_did_within_a_day) {
   all[0].is_lookup = true;
   all[2].doctor.name.value = "another";
   all[5].is_on_sup = false;
-  const auto groups = emergency_groups(all);
+  const auto groups = emergency_groups(view(), all);
   ASSERT_EQ(groups.size(), 3U);
   EXPECT_EQ(groups[0].accesses.size(), 4U);
   EXPECT_EQ(groups[0].records().size(), 3U);

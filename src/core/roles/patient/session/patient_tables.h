@@ -27,6 +27,7 @@
   X(140, reported_accesses, backed_up, shared)                                                \
   X(75, disputes, backed_up, shared, 7)                                                       \
   X(76, disputes_by_hash, backed_up, shared, 8)                                               \
+  X(90, doctor_bars, backed_up, shared)                                                       \
   X(237, retired_vaults, backed_up, shared)                                                   \
   X(103, held_exclusions, backed_up, shared, 5)                                               \
   /* A backup would bring back a removed device, a cancelled code or an abandoned address. */ \
@@ -57,6 +58,7 @@
   X(71, log_letters, backed_up, per_device)                                                   \
   X(72, log_heads, backed_up, per_device)                                                     \
   X(250, author_reads, backed_up, per_device)                                                 \
+  X(93, held_excerpt_reads, backed_up, per_device)                                            \
   X(195, opaque_entries, backed_up, per_device)                                               \
   X(196, disclosed_entries, backed_up, per_device)                                            \
   X(197, opaque_cursors, backed_up, per_device)                                               \
@@ -111,6 +113,7 @@
   X(248, last_author_reads, cache, per_device)                                                \
   X(247, delivered_team_grants, cache, per_device)                                            \
   X(149, sent_choices, cache, per_device)                                                     \
+  X(91, told_bars, cache, per_device)                                                         \
   X(155, hosted_rows, cache, per_device)                                                      \
   X(156, replica_cursor, cache, per_device)                                                   \
   X(163, scan_states, cache, per_device)                                                      \
