@@ -104,7 +104,7 @@ caduceus_library(doctor_roles
 
 caduceus_library(patient_roles
   HEADERS patient/session/patient.h patient/account/patient_succession.h patient/records/earlier_logs.h patient/audit/patient_news.h
-          patient/audit/earlier_accesses.h patient/records/scan_cursor.h patient/audit/patient_bars.h patient/audit/excerpt_reads.h
+          patient/audit/earlier_accesses.h patient/records/scan_cursor.h patient/audit/patient_bars.h
           patient/audit/emergency_scan.h patient/session/patient_tables.h patient/emergency/card_details.h patient/consent/own_links.h
           patient/audit/patient_access_list.h patient/audit/patient_accesses.h patient/consent/patient_grants.h
           patient/emergency/patient_index.h patient/emergency/index_conflicts.h patient/emergency/retired_vaults.h
@@ -116,7 +116,7 @@ caduceus_library(patient_roles
           patient/emergency/patient_matching.h patient/records/patient_records.h patient/account/patient_recovery.h
           patient/records/patient_history.h patient/emergency/patient_locks.h patient/session/patient_notifications.h
   SOURCES patient/session/patient.cpp patient/account/patient_succession.cpp patient/records/earlier_logs.cpp
-          patient/audit/earlier_accesses.cpp patient/records/scan_cursor.cpp patient/audit/patient_bars.cpp patient/audit/excerpt_reads.cpp
+          patient/audit/earlier_accesses.cpp patient/records/scan_cursor.cpp patient/audit/patient_bars.cpp
           patient/audit/patient_news.cpp patient/audit/emergency_scan.cpp patient/audit/patient_access_list.cpp
           patient/audit/patient_accesses.cpp patient/consent/patient_grants.cpp patient/emergency/index_conflicts.cpp
           patient/emergency/retired_vaults.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp

@@ -7,7 +7,6 @@
 #include "client/patient/session/wallet.h"
 #include "core/roles/patient/audit/author_reads.h"
 #include "core/roles/patient/audit/emergency_scan.h"
-#include "core/roles/patient/audit/excerpt_reads.h"
 #include "core/roles/patient/audit/patient_access_list.h"
 #include "core/roles/patient/emergency/patient_index.h"
 #include "core/roles/patient/records/patient_history.h"

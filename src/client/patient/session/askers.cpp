@@ -1,7 +1,6 @@
 #include "client/patient/session/askers.h"
 
 #include "core/roles/patient/audit/earlier_accesses.h"
-#include "core/roles/patient/audit/excerpt_reads.h"
 
 namespace caduceus {
 namespace {

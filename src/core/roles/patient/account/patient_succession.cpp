@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/crypto/primitives/hash.h"
-#include "core/roles/patient/audit/excerpt_reads.h"
 #include "core/roles/patient/audit/grant_audit.h"
 #include "core/roles/patient/audit/patient_bars.h"
 #include "core/roles/patient/audit/patient_news.h"

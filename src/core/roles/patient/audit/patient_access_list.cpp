@@ -8,7 +8,6 @@
 #include "core/roles/emergency/lookup.h"
 #include "core/roles/patient/audit/author_reads.h"
 #include "core/roles/patient/audit/earlier_accesses.h"
-#include "core/roles/patient/audit/excerpt_reads.h"
 #include "core/roles/patient/audit/grant_audit.h"
 #include "core/roles/patient/records/earlier_logs.h"
 

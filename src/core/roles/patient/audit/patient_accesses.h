@@ -7,6 +7,7 @@
 
 #include "core/chain/sup_signing.h"
 #include "core/roles/messages/audit.h"
+#include "core/roles/messages/emergency.h"
 #include "core/roles/patient/records/patient_records.h"
 #include "core/roles/patient/session/patient_tables.h"
 #include "core/sup/state/state_entries.h"
@@ -72,6 +73,23 @@ void compare_reports(WriteSet& step, const Identity& hospital);
 void verify_requests(WriteSet& step, const G1& ppub, const Identity& doctor, const std::optional<VerificationKey>& key);
 // Adds the grants that another device made, and that the verified requests prove: only the patient can sign a policy (R11).
 void adopt_logged_grants(WriteSet& step, Rng& rng);
+
+// A holder's word that a doctor has read an excerpt of the patient's urgent records (docs/protocol.md §7, "Excerpts").
+struct HeldExcerptRead {
+  Identity holder;
+  ExcerptRead read;
+
+  static auto fields(auto& self, auto visit) { return visit(self.holder, self.read); }
+};
+// By htxU and the hospital whose records were read. An agent asks both holders, and the earlier answer stands for both.
+inline constexpr Table<std::pair<TransactionHash, Identity>, HeldExcerptRead> held_excerpt_reads{patient_table::held_excerpt_reads};
+
+// Nobody signs such a read, so it counts only under an unlock of that doctor which the wallet has found on SUP.
+void take_excerpt_read(WriteSet& step, const Identity& holder, const ExcerptRead& read);
+[[nodiscard]] std::vector<HeldExcerptRead> excerpt_reads_of(const WriteSet& step);
+
+// Says whether a doctor has ever asked to unlock the patient's records, without which nobody can have read an excerpt.
+[[nodiscard]] bool has_unlock_request(const WriteSet& step);
 
 // In a dispute the patient says on SUP that an emergency request was wrong, and tells the hospital that backed it why;
 // it answers.
