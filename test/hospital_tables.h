@@ -56,7 +56,8 @@ struct HospitalTables : Sharing {
     step([&](WriteSet& writes) {
       const auto& [made, uploads] = prepared;
       const std::uint32_t batch = next_batch(writes, made.patient);
-      delivered = must(take_delivery(writes, made, uploads, batch, must(encryption_factors(hospital_side.factors(), batch, n))));
+      delivered = must(take_delivery(writes, made.licence.licence.hospital, made, uploads, batch,
+                                     must(encryption_factors(hospital_side.factors(), batch, n))));
     });
     return delivered;
   }

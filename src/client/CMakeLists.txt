@@ -87,6 +87,7 @@ caduceus_library(doctor_client
           doctor/session/pin_keys.h doctor/emergency/prepared_unlock.h doctor/records/case_lists.h doctor/chart/doctor_chart.h
           doctor/patients/known_patient.h doctor/patients/renamed_patients.h doctor/session/readable_records.h
           doctor/records/catalogue_client.h doctor/records/hospital_watch.h doctor/delivery/hospital_renewals.h
+          doctor/delivery/emergency_routes.h
           doctor/records/stored_copies.h doctor/session/record_copies.h doctor/emergency/reason_input.h doctor/chart/grant_givers.h
           doctor/chart/chart_coverage.h doctor/chart/chart_refresh.h doctor/patients/care_team.h doctor/emergency/emergency_case.h
           doctor/records/older_hospital_client.h
@@ -104,6 +105,7 @@ caduceus_library(doctor_client
           doctor/records/shown_records.cpp doctor/records/case_lists.cpp doctor/chart/doctor_chart.cpp doctor/patients/known_patient.cpp
           doctor/patients/renamed_patients.cpp doctor/session/readable_records.cpp doctor/records/hospital_watch.cpp
           doctor/records/catalogue_client.cpp doctor/chart/chart_coverage.cpp doctor/chart/chart_refresh.cpp doctor/patients/care_team.cpp
+          doctor/delivery/emergency_routes.cpp
           doctor/records/older_hospital_client.cpp doctor/delivery/hospital_renewals.cpp doctor/records/stored_copies.cpp
           doctor/session/record_copies.cpp doctor/emergency/patient_lookup.cpp doctor/emergency/reason_input.cpp
           doctor/chart/grant_givers.cpp doctor/patients/link_check.cpp doctor/chart/chart_commands.cpp doctor/records/doctor_reading.cpp

@@ -159,7 +159,7 @@ caduceus_library(records
   HEADERS hospital/state/blob_changes.h hospital/state/blob_guard.h hospital/state/callers.h hospital/state/daily_budget.h
           hospital/state/endings.h hospital/state/held_transport.h hospital/state/journal.h hospital/state/journal_entry.h
           hospital/state/journal_shipper.h hospital/state/journalled_store.h hospital/state/long_value_reader.h
-          hospital/state/record_context.h hospital/state/record_store.h
+          hospital/state/reader_view.h hospital/state/record_context.h hospital/state/record_store.h
           hospital/mail/notifications.h hospital/mail/record_letters.h
           hospital/members/directory_exchange.h hospital/members/endpoints.h hospital/members/enrolment_front.h
           hospital/members/key_issuer.h hospital/members/level_announcer.h hospital/members/share_keeper.h

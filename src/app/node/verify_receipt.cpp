@@ -48,7 +48,7 @@ class ReceiptWords {
           return say("the inclusion proof: the record is in this block, signed in by {1}. {0}"_t,
                      {origin, receipt.terms.hospital.name.value});
         }
-        return say("the inclusion proof: the record is in this block, by {0} of {1}"_t,
+        return say("the inclusion proof: the record is in this block, by {0}, stored at {1}"_t,
                    {receipt.terms.doctor.name.value, receipt.terms.hospital.name.value});
       case ReceiptPart::block: return say("the block: {0}, of {1}, has its proof of work"_t, {height, to_text(receipt.block.time)});
       case ReceiptPart::above:

@@ -52,6 +52,7 @@ KnownNames::KnownNames(All all) : all_(std::move(all)), version_(to_hex(sha256(e
   for (const roles::Directory& directory : all_.items) {
     for (const roles::ListedDoctor& one : directory.doctors.items) {
       if (const auto [place, is_new] = doctors_.emplace(one.doctor, &one); !is_new) place->second = nullptr;
+      employers_.emplace(one.doctor, &directory);
     }
   }
 }
@@ -64,6 +65,10 @@ const roles::Directory* KnownNames::of_hospital(const Identity& hospital) const 
 const roles::ListedDoctor* KnownNames::of_doctor(const Identity& doctor) const {
   const auto found = doctors_.find(doctor);
   return found == doctors_.end() ? nullptr : found->second;
+}
+
+std::optional<Identity> KnownNames::employer_of(const Identity& doctor) const {
+  return of_doctor(doctor) == nullptr ? std::nullopt : std::optional(employers_.at(doctor)->hospital);
 }
 
 std::string KnownNames::display_name(const Identity& who, Language language) const {

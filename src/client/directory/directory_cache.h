@@ -24,6 +24,7 @@ class KnownNames {
   // Both return nullptr for who is not listed. A doctor whom several hospitals claim counts as not listed.
   [[nodiscard]] const roles::Directory* of_hospital(const Identity& hospital) const;
   [[nodiscard]] const roles::ListedDoctor* of_doctor(const Identity& doctor) const;
+  [[nodiscard]] std::optional<Identity> employer_of(const Identity& doctor) const;
   // Returns the published name on one line, or else the name that commands take.
   [[nodiscard]] std::string display_name(const Identity& who, Language language) const;
   // Returns a text that changes whenever the directories do.
@@ -32,6 +33,7 @@ class KnownNames {
  private:
   All all_;
   std::map<Identity, const roles::ListedDoctor*> doctors_;
+  std::map<Identity, const roles::Directory*> employers_;
   std::string version_;
 };
 

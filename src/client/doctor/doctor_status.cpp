@@ -6,6 +6,7 @@
 #include "client/doctor/chart/chart_refresh.h"
 #include "client/doctor/consent/request_notifications.h"
 #include "client/doctor/delivery/doctor_delivery.h"
+#include "client/doctor/delivery/emergency_routes.h"
 #include "client/doctor/delivery/hospital_renewals.h"
 #include "client/doctor/emergency/doctor_backing.h"
 #include "client/doctor/emergency/index_reader.h"
@@ -103,7 +104,9 @@ Result<Reported<DoctorStatus>> doctor_status(DoctorSession& session, const Offli
   standing.wants_pin = is_pin_wanted(view);
   standing.is_restored_without_pin = roles::is_restored_without_pin(view);
   standing.restored_by_hospital = view.get(roles::restore_time, roles::restored_by_hospital);
-  standing.deliveries = roles::pending_deliveries(view).size();
+  const std::vector<roles::PendingDelivery> pending = roles::pending_deliveries(view);
+  standing.deliveries = pending.size();
+  for (const roles::PendingDelivery& one : pending) standing.undelivered += is_undelivered(session, one) ? 1U : 0U;
   standing.letters = roles::doctor_letters(view).size();
   report.output.identity = to_string(standing.licence.doctor);
   report.output.hospital = to_string(standing.licence.hospital);
@@ -178,10 +181,13 @@ std::vector<Message> warnings_of(const DoctorStanding& standing, Time now) {
         "The hospital restored your account on {0}. Drafts and records that were still waiting to be sent are lost: write them again. Recent requests and consents may be missing: ask again. If your PIN is refused, ask the front desk to reset it."_t,
         {to_text(*restored)}));
   }
-  if (standing.deliveries > 0)
+  if (standing.undelivered > 0)
+    warn("records that you signed in an emergency were not delivered before it ended (deliveries: {0}). caduceus doctor sync lists them"_t,
+         {std::to_string(standing.undelivered)});
+  if (standing.deliveries > standing.undelivered)
     warn(
         "records that you signed are not in the chart yet (deliveries: {0}). They will be sent with the next sync: do not write them again"_t,
-        {std::to_string(standing.deliveries)});
+        {std::to_string(standing.deliveries - standing.undelivered)});
   if (standing.letters > 0) warn("messages not sent yet: {0}. They will be sent with the next sync"_t, {std::to_string(standing.letters)});
   return all;
 }

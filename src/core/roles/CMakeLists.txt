@@ -41,6 +41,7 @@ caduceus_library(hospital_roles
           hospital/patients/succession_limits.h
           hospital/audit/audit_index.h hospital/audit/doctors_release.h hospital/audit/earlier_log.h hospital/audit/emergency_review.h
           hospital/audit/staff_log.h
+          hospital/emergency/emergency_writes.h
           hospital/consent/authorship.h hospital/consent/catalogue_chain.h hospital/consent/catalogues.h hospital/consent/circumstances.h
           hospital/consent/coverage.h hospital/consent/health_links.h hospital/consent/hospital_sharing.h
           hospital/consent/protocol_3_readers.h hospital/consent/rights.h hospital/consent/stamp_cache.h hospital/consent/team_grants.h
@@ -71,6 +72,7 @@ caduceus_library(hospital_roles
           hospital/patients/missing_care.cpp
           hospital/audit/audit_index.cpp hospital/audit/doctors_release.cpp hospital/audit/earlier_log.cpp
           hospital/audit/emergency_review.cpp hospital/audit/staff_log.cpp
+          hospital/emergency/emergency_writes.cpp
           hospital/consent/authorship.cpp hospital/consent/catalogue_chain.cpp hospital/consent/catalogues.cpp
           hospital/consent/circumstances.cpp hospital/consent/coverage.cpp hospital/consent/health_links.cpp
           hospital/consent/hospital_sharing.cpp hospital/consent/protocol_3_readers.cpp hospital/consent/rights.cpp

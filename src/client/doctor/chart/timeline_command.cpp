@@ -32,8 +32,9 @@ struct TimelineRecord {
   Omittable<std::string> instant;  // the time behind `date`
   std::vector<std::string> error_reports;  // the patient's open ones, as sentences
   std::string stay;  // the id of the one among the timeline's stays that it belongs to; otherwise empty
+  Omittable<std::string> doctor_of{};  // the author's hospital, if that does not store the record
   CADUCEUS_KEYS(TimelineRecord, record, hospital, date, title, contents, excerpts, content, file, doctor, origin, written, is_own,
-                is_delivered, verified, status, status_text, corrected_by, error_reports, instant, stay);
+                is_delivered, verified, status, status_text, corrected_by, error_reports, instant, stay, doctor_of);
 };
 struct Timeline {
   std::vector<TimelineRecord> records;
@@ -65,7 +66,14 @@ struct TimelineInput : ChartScopeInput {
   }
 };
 
-TimelineRecord timeline_record(const DoctorSession& session, const ReadableRecord& record, const clinical::Source& source,
+// An author works elsewhere if they wrote in an emergency, or if a successor has inherited the record.
+std::optional<Identity> employer_elsewhere(DoctorSession& session, const ReadableRecord& record) {
+  const auto writer = record.is_own ? session.self().identity() : record.writer;
+  const auto employer = writer ? session.directory().names()->employer_of(*writer) : std::nullopt;
+  return employer != record.hospital ? employer : std::nullopt;
+}
+
+TimelineRecord timeline_record(DoctorSession& session, const ReadableRecord& record, const clinical::Source& source,
                                std::span<const clinical::Entry> entries) {
   const clinical::Formatter format(session.language());
   clinical::RecordHeading heading = record_heading(format, source, entries);
@@ -80,6 +88,7 @@ TimelineRecord timeline_record(const DoctorSession& session, const ReadableRecor
   made.content = source.content;
   made.file = record.file.string();
   if (const auto writer = record.is_own ? session.self().identity() : record.writer) made.doctor = to_string(*writer);
+  if (const auto employer = employer_elsewhere(session, record)) made.doctor_of = employer->name.value;
   if (record.written != Time(0)) made.written = record.written;
   made.error_reports = error_report_texts(format, source);
   made.origin = source.origin;
@@ -114,6 +123,7 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
   for (const TimelineRecord& one : report.output.records) {
     rows.push_back({one.date, one.record, one_line(one.title)});
     if (const auto origin = author_in_words(session.language(), one.origin); !origin.empty()) rows.push_back({"", "", "! " + origin});
+    if (one.doctor && one.doctor_of) rows.push_back({"", "", "  " + session.say("{0} of {1}"_t, {*one.doctor, *one.doctor_of})});
     if (!one.status_text.empty() && !one.file.empty()) rows.push_back({"", "", "! " + one.status_text});
     for (const std::string& text : one.error_reports) rows.push_back({"", "", "! " + text});
     for (const std::string& excerpt : one.excerpts) rows.push_back({"", "", "  " + excerpt});

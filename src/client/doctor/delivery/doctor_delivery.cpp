@@ -4,7 +4,10 @@
 #include <future>
 #include <set>
 
+#include "client/doctor/delivery/emergency_routes.h"
 #include "client/doctor/import/emr_import.h"
+#include "client/doctor/session/readable_records.h"
+#include "client/network/successions.h"
 #include "core/base/shown_text.h"
 #include "core/med/state.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
@@ -33,7 +36,7 @@ class Progress {
     done_ += bytes;
     if (all_ < long_upload || done_ < next_) return;
     next_ = done_ + all_ / 10;
-    session_.tell(Message("sent to your hospital: {0} of {1} MB"_t, {std::to_string(done_ / megabyte), std::to_string(all_ / megabyte)}));
+    session_.tell(Message("sent to the hospital: {0} of {1} MB"_t, {std::to_string(done_ / megabyte), std::to_string(all_ / megabyte)}));
   }
 
  private:
@@ -44,13 +47,14 @@ class Progress {
 };
 
 // Goes on behind what the hospital has of it already.
-Result<void> upload(DoctorSession& session, const roles::RecordDraft& record, RecordFile file, Progress& progress) {
+Result<void> upload(DoctorSession& session, const Identity& hospital, const roles::RecordDraft& record, RecordFile file,
+                    Progress& progress) {
   std::uint64_t offset = 0;
   do {
     TRY(const SecretBytes piece, file.read(offset, roles::Upload::most_bytes));
     const ByteView bytes = piece.expose();
     roles::Upload part{record.upload, record.salt, record.size, offset, {{bytes.begin(), bytes.end()}}};
-    TRY(const roles::Uploaded uploaded, session.hospitals().ask(session.self().hospital(), part));
+    TRY(const roles::Uploaded uploaded, session.hospitals().ask(hospital, part));
     const std::uint64_t next = std::min(record.size, std::max(uploaded.bytes, offset + bytes.size()));
     progress.add(next - offset);
     offset = next;
@@ -59,7 +63,8 @@ Result<void> upload(DoctorSession& session, const roles::RecordDraft& record, Re
 }
 
 // Sends the short records at the beginning of the list in one round trip. Returns how many of them, in a row, have arrived.
-Result<std::size_t> upload_together(DoctorSession& session, std::span<const roles::RecordDraft> records, Progress& progress) {
+Result<std::size_t> upload_together(DoctorSession& session, const Identity& hospital, std::span<const roles::RecordDraft> records,
+                                    Progress& progress) {
   constexpr std::size_t at_once = 32;  // a hospital keeps at most 64 unfinished uploads of one doctor
   std::vector<roles::RecordRequest> requests;
   std::uint64_t size = 0;
@@ -72,19 +77,19 @@ Result<std::size_t> upload_together(DoctorSession& session, std::span<const role
     requests.emplace_back(roles::Upload{record.upload, record.salt, record.size, 0, {{bytes.begin(), bytes.end()}}});
   }
   if (requests.size() < 2) return 0;
-  TRY(const auto responses, session.hospitals().exchange_all(session.self().hospital(), std::move(requests)));
+  TRY(const auto responses, session.hospitals().exchange_all(hospital, std::move(requests)));
   std::size_t arrived = 0;
   while (arrived < responses.size() && std::holds_alternative<roles::Uploaded>(responses[arrived])) progress.add(records[arrived++].size);
   return arrived;
 }
 
-Result<void> upload_all(DoctorSession& session, const roles::PendingDelivery& pending) {
+Result<void> upload_all(DoctorSession& session, const Identity& hospital, const roles::PendingDelivery& pending) {
   Progress progress(session, size_of(pending));
   for (std::span<const roles::RecordDraft> rest = pending.drafts.items; !rest.empty();) {
-    TRY(const std::size_t arrived, upload_together(session, rest, progress));
+    TRY(const std::size_t arrived, upload_together(session, hospital, rest, progress));
     if (arrived == 0) {
       TRY(RecordFile file, RecordFile::open(file_of(session, rest.front()), rest.front().size));
-      TRY_VOID(upload(session, rest.front(), std::move(file), progress));
+      TRY_VOID(upload(session, hospital, rest.front(), std::move(file), progress));
     }
     rest = rest.subspan(std::max<std::size_t>(arrived, 1));
   }
@@ -107,9 +112,7 @@ std::string titles_of(const roles::PendingDelivery& pending) {
 }
 
 tl::unexpected<Failure> is_over(DoctorSession& session, const roles::PendingDelivery& pending, const Failure& why) {
-  roles::WriteSet change = session.step();
-  roles::forget_refused(change, session.self(), pending);
-  if (const auto written = session.write(change); !written) return tl::unexpected(written.error());
+  if (const auto forgotten = discard_delivery(session, pending); !forgotten) return tl::unexpected(forgotten.error());
   return failure("signed records that could not be added to the chart: {0}. The reason: {1}"_t, {titles_of(pending), why});
 }
 
@@ -143,6 +146,140 @@ Result<std::optional<Slot>> newest_slot(DoctorSession& session, const SlotMark& 
   }
   return std::nullopt;
 }
+
+tl::unexpected<Failure> is_kept(const Failure& why) {
+  return failure("signed and queued; `doctor sync` sends it, do not write it again. The reason: {0}"_t, {why});
+}
+
+Result<void> check_files(DoctorSession& session, const roles::PendingDelivery& pending) {
+  const auto lost = lost_file(session, pending);
+  if (!lost) return {};
+  return is_over(session, pending, Message("{0} is missing or has changed: write it again"_t, {*lost}));
+}
+
+Result<roles::Delivered> take_receipt(DoctorSession& session, const roles::PendingDelivery& pending, const roles::Delivered& delivered) {
+  roles::WriteSet change = session.step();
+  roles::remember_delivered(change, session.self(), pending, delivered);
+  TRY_VOID(session.write(change));
+  return delivered;
+}
+
+Result<roles::Delivered> deliver_at_home(DoctorSession& session, roles::PendingDelivery& pending, Delivery which) {
+  const Identity& hospital = session.self().hospital();
+  bool is_uploaded = which == Delivery::first, is_signed_again = false;
+  if (const auto done = is_uploaded ? upload_all(session, hospital, pending) : Result<void>(); !done) return is_kept(done.error());
+  while (true) {
+    const auto response = session.hospitals().exchange(hospital, pending.deliver);
+    if (!response) return is_kept(response.error());
+    if (const auto* const delivered = std::get_if<roles::Delivered>(&*response)) return take_receipt(session, pending, *delivered);
+    const roles::RefusedDelivery meaning = meaning_of_response(*response);
+    const Failure why = RecordsClient::unexpected(hospital, *response).value();
+    if (is_refused_as_unlinked(*response))
+      return is_over(session, pending, not_linked_in_words(session) + " (" + std::string(name(Reject::visit_unknown)) + ")");
+    if (meaning == roles::RefusedDelivery::is_over) return is_over(session, pending, why);
+    if (meaning == roles::RefusedDelivery::wants_bytes && !is_uploaded) {
+      TRY_VOID(check_files(session, pending));
+      if (const auto done = upload_all(session, hospital, pending); !done) return is_kept(done.error());
+      is_uploaded = true;
+    } else if (meaning == roles::RefusedDelivery::wants_signature && !is_signed_again) {
+      auto slot = take_slot(session);
+      if (!slot) return is_kept(slot.error());
+      roles::WriteSet change = session.step();
+      pending = roles::sign_again(change, session.self(), std::move(pending), *std::move(slot), session.random());
+      TRY_VOID(session.write(change));
+      is_signed_again = true;
+    } else {
+      return is_kept(why);
+    }
+  }
+}
+
+// Offers a delivery to the hospitals of an emergency in turn. It never moves on from one that may have stored it.
+class EmergencyCourier {
+ public:
+  EmergencyCourier(DoctorSession& session, roles::PendingDelivery& pending) : session_(session), pending_(pending) {}
+
+  Result<roles::Delivered> run(Delivery which) {
+    if (pending_.route.value().is_unanswered) {
+      TRY(const Receipt repeated, send());
+      if (repeated) return *repeated;
+    }
+    TRY_VOID(check_files(session_, pending_));
+    if (which == Delivery::again && has_ordinary_route(session_, Consignment::of(pending_))) {
+      TRY_VOID(sign_for(std::nullopt));
+      return deliver_at_home(session_, pending_, Delivery::first);
+    }
+    for (const roles::agent::Right& right : rights_to_write(session_, Consignment::of(pending_))) {
+      TRY(const Receipt receipt, offer(right, which));
+      if (receipt) return *receipt;
+    }
+    if (!is_undelivered(session_, pending_)) return is_kept(reasons_);
+    return failure(
+        "not delivered, because the emergency access ended first: {0}. Record it in your hospital's own system. It is sent with your next emergency access or check-in for this patient, unless you discard it: caduceus doctor withdraw --known {1} --record {2} --reason …"_t,
+        {titles_of(pending_), to_string(pending_.deliver.patient), to_hex(pending_.hashes(session_.self()).front())});
+  }
+
+ private:
+  using Receipt = std::optional<roles::Delivered>;  // none: that hospital has not stored it, and another one may
+
+  Receipt pass_over(const Failure& why) {
+    reasons_ += (reasons_.empty() ? "" : "; ") + why;
+    return std::nullopt;
+  }
+
+  // A hospital does not check the emergencies of its own doctors when they deliver, so the right is confirmed first.
+  Result<Receipt> offer(const roles::agent::Right& right, Delivery which) {
+    const Identity& hospital = right.key.hospital;
+    if (const auto confirmed = confirm_right(session_, right); !confirmed) return pass_over(confirmed.error());
+    if (const auto uploaded = upload_all(session_, hospital, pending_); !uploaded) return pass_over(uploaded.error());
+    // The slot or the licence of a delivery that has waited may be too old.
+    if (which == Delivery::again || hospital != pending_.hospital(session_.self())) TRY_VOID(sign_for(roles::EmergencyRoute{hospital}));
+    TRY_VOID(set_unanswered(true));
+    return send();
+  }
+
+  Result<Receipt> send() {
+    const Identity hospital = pending_.hospital(session_.self());
+    const auto response = session_.hospitals().exchange(hospital, pending_.deliver);
+    if (const auto* const delivered = response ? std::get_if<roles::Delivered>(&*response) : nullptr) {
+      TRY(const roles::Delivered taken, take_receipt(session_, pending_, *delivered));
+      return Receipt(taken);
+    }
+    const Failure why = response ? RecordsClient::unexpected(hospital, *response).value() : response.error();
+    const roles::RefusedDelivery meaning = response ? meaning_of_response(*response) : roles::RefusedDelivery::waits;
+    if (meaning == roles::RefusedDelivery::waits && Successions(session_.chains().committees()).find(hospital) == nullptr)
+      return is_kept(why);
+    if (meaning == roles::RefusedDelivery::is_over && !roles::leaves_other_routes(std::get<Refusal>(*response)))
+      return is_over(session_, pending_, why);
+    TRY_VOID(set_unanswered(false));
+    return pass_over(why);
+  }
+
+  Result<void> set_unanswered(bool is_unanswered) {
+    roles::WriteSet change = session_.step();
+    roles::note_unanswered(change, pending_, is_unanswered);
+    return session_.write(change);
+  }
+
+  Result<void> sign_for(std::optional<roles::EmergencyRoute> route) {
+    auto slot = take_slot(session_);
+    if (!slot) return is_kept(slot.error());
+    const roles::DoctorSelf& self = session_.self();
+    roles::WriteSet change = session_.step();
+    roles::PendingDelivery moved = roles::reroute(change, self, pending_, std::move(route), *std::move(slot), session_.random());
+    const std::vector<TransactionHash> before = pending_.hashes(self), after = moved.hashes(self);
+    const bool are_renamed = before != after;
+    for (std::size_t i = 0; are_renamed && i < before.size(); ++i) TRY_VOID(repeat_copy(session_, change, before[i], after[i]));
+    TRY_VOID(session_.write(change));
+    pending_ = std::move(moved);
+    if (are_renamed) remove_written_copies(session_, before);
+    return {};
+  }
+
+  DoctorSession& session_;
+  roles::PendingDelivery& pending_;
+  Message reasons_;  // why each hospital was passed over
+};
 
 }  // namespace
 
@@ -227,9 +364,8 @@ void drop_unsent(DoctorSession& session) {
   for (const auto& path : over) std::filesystem::remove_all(path, error);
 }
 
-Result<bool> ask_if_linked(DoctorSession& session, const Identity& patient) {
-  const RecordsClient::Sparing sparing(session.hospitals());  // Pages ask by themselves, and a chart may be waiting.
-  return session.hospitals().ask(session.self().hospital(), roles::AskLinked{patient});
+std::string record_number(const DoctorSession& session, const Identity& hospital, const RecordPlace& place) {
+  return (hospital == session.self().hospital() ? "" : hospital.name.value + ":") + to_text(place);
 }
 
 Message not_linked_in_words(const DoctorSession& session) {
@@ -238,49 +374,29 @@ Message not_linked_in_words(const DoctorSession& session) {
       {session.display_name(session.self().hospital())});
 }
 
-Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery pending, Delivery which) {
-  const auto is_kept = [&](const Failure& why) {
-    return failure("signed and queued; `doctor sync` sends it, do not write it again. The reason: {0}"_t, {why});
-  };
-  const Identity& hospital = session.self().hospital();
-  bool is_uploaded = which == Delivery::first, is_signed_again = false;
-  if (const auto done = is_uploaded ? upload_all(session, pending) : Result<void>(); !done) return is_kept(done.error());
-  while (true) {
-    const auto response = session.hospitals().exchange(hospital, pending.deliver);
-    if (!response) return is_kept(response.error());
-    if (const auto* const delivered = std::get_if<roles::Delivered>(&*response)) {
-      roles::WriteSet change = session.step();
-      roles::remember_delivered(change, session.self(), pending, *delivered);
-      TRY_VOID(session.write(change));
-      return *delivered;
-    }
-    const roles::RefusedDelivery meaning = meaning_of_response(*response);
-    const Failure why = RecordsClient::unexpected(hospital, *response).value();
-    if (is_refused_as_unlinked(*response))
-      return is_over(session, pending, not_linked_in_words(session) + " (" + std::string(name(Reject::visit_unknown)) + ")");
-    if (meaning == roles::RefusedDelivery::is_over) return is_over(session, pending, why);
-    if (meaning == roles::RefusedDelivery::wants_bytes && !is_uploaded) {
-      if (const auto lost = lost_file(session, pending))
-        return is_over(session, pending, Message("{0} is missing or has changed: write it again"_t, {*lost}));
-      if (const auto done = upload_all(session, pending); !done) return is_kept(done.error());
-      is_uploaded = true;
-    } else if (meaning == roles::RefusedDelivery::wants_signature && !is_signed_again) {
-      auto slot = take_slot(session);
-      if (!slot) return is_kept(slot.error());
-      roles::WriteSet change = session.step();
-      pending = roles::sign_again(change, session.self(), std::move(pending), *std::move(slot), session.random());
-      TRY_VOID(session.write(change));
-      is_signed_again = true;
-    } else {
-      return is_kept(why);
-    }
+Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery& pending, Delivery which) {
+  return pending.route ? EmergencyCourier(session, pending).run(which) : deliver_at_home(session, pending, which);
+}
+
+std::optional<roles::PendingDelivery> waiting_in_emergency(const DoctorSession& session, const TransactionHash& htxm) {
+  for (roles::PendingDelivery& pending : roles::pending_deliveries(session.step())) {
+    if (pending.route && std::ranges::count(pending.hashes(session.self()), htxm) > 0) return std::move(pending);
   }
+  return std::nullopt;
+}
+
+Result<void> discard_delivery(DoctorSession& session, const roles::PendingDelivery& pending) {
+  roles::WriteSet change = session.step();
+  roles::forget_refused(change, session.self(), pending);
+  TRY_VOID(session.write(change));
+  remove_written_copies(session, pending.hashes(session.self()));
+  return {};
 }
 
 Result<void> deliver_waiting(DoctorSession& session, std::uint64_t most_bytes) {
   Message trouble;
   const auto add = [&](const Message& what) { trouble += (trouble.empty() ? "" : "; ") + what; };
-  for (const roles::PendingDelivery& pending : roles::pending_deliveries(session.step())) {
+  for (roles::PendingDelivery& pending : roles::pending_deliveries(session.step())) {
     if (size_of(pending) > most_bytes) {
       add(Message("{0} MB of signed records are still waiting to be sent: run caduceus doctor sync"_t,
                   {std::to_string(size_of(pending) / megabyte)}));
@@ -293,7 +409,8 @@ Result<void> deliver_waiting(DoctorSession& session, std::uint64_t most_bytes) {
     }
     for (std::uint32_t i = 0; i < pending.drafts.items.size(); ++i) {
       const std::string title = one_line(pending.drafts.items[i].title.value);
-      session.tell(Message("{0}  {1} (signed before, and in the chart now)"_t, {to_text(RecordPlace{delivered->batch, i + 1}), title}));
+      const std::string number = record_number(session, pending.hospital(session.self()), {delivered->batch, i + 1});
+      session.tell(Message("{0}  {1} (signed before, and in the chart now)"_t, {number, title}));
     }
   }
   drop_unsent(session);

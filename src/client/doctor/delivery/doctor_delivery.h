@@ -1,4 +1,4 @@
-// Brings records that were signed to the doctor's hospital (docs/protocol.md §5), now or with a later operation.
+// Brings records that were signed to their hospital (docs/protocol.md §5), now or with a later operation.
 // Until the hospital has them, their bytes lie in DIR/unsent, a file each, so that whoever wrote them may move or
 // delete what he wrote them from.
 #pragma once
@@ -47,15 +47,19 @@ void drop_unsent(DoctorSession& session);
 // Whether the hospital was asked for this delivery before. If so it may have the records, or a part of their bytes.
 enum class Delivery : std::uint8_t { first, again };
 
-// Asks the doctor's hospital whether the patient has added it, without which it stores nothing.
-// Failure: the hospital does not answer.
-[[nodiscard]] Result<bool> ask_if_linked(DoctorSession& session, const Identity& patient);
-// Says that the patient has not, and where to record instead. The patient may be unconscious, so the advice does not depend on them.
+// Returns "1.2" for a record at the doctor's hospital, and "h1:1.2" for one at another.
+[[nodiscard]] std::string record_number(const DoctorSession& session, const Identity& hospital, const RecordPlace& place);
+// Says that the patient has not added the doctor's hospital, and where to record instead.
 [[nodiscard]] Message not_linked_in_words(const DoctorSession& session);
 
 // Delivers what was signed, and remembers the records' places. Errors: it is kept, and a later operation sends it; or
-// the hospital will never take it, and nothing of it is in the chart. The message says which.
-[[nodiscard]] Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery pending, Delivery which);
+// the hospital will never take it, and nothing of it is in the chart. The message says which. It may sign `pending` anew, in an emergency
+// also for another hospital.
+[[nodiscard]] Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery& pending, Delivery which);
+// Finds the delivery with which this record waits, if that was signed in an emergency.
+[[nodiscard]] std::optional<roles::PendingDelivery> waiting_in_emergency(const DoctorSession& session, const TransactionHash& htxm);
+// Forgets a delivery with its records and their copies. REQUIRES: no hospital has stored it.
+[[nodiscard]] Result<void> discard_delivery(DoctorSession& session, const roles::PendingDelivery& pending);
 
 constexpr std::uint64_t any_size = ~std::uint64_t{0};
 // Delivers what earlier operations signed, and tells which records are in the chart now. Those of more than so many

@@ -6,7 +6,7 @@
 
 namespace caduceus {
 
-// Does nothing for a doctor who is dismissed.
+// Also asks the hospitals that store records from the doctor's emergencies, whose silence is no failure. Does nothing for a doctor who is dismissed.
 [[nodiscard]] Result<void> take_renewals(DoctorSession& session);
 
 }  // namespace caduceus

@@ -9,6 +9,7 @@
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/read/person.h"
+#include "core/roles/doctor/records/doctor_cases.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "host/store/public_file.h"
 
@@ -57,13 +58,19 @@ std::vector<roles::Card> cards_of(const DoctorSession& session, const std::strin
   return found;
 }
 
-// Adds the care team's patients of that name, whose cards come when their charts are first opened.
+// Adds the care team's patients of that name, whose cards come when their charts are first opened, and those of open emergencies.
 Result<std::optional<Identity>> only_patient(const DoctorSession& session, const std::string& text, const std::vector<roles::Card>& cards) {
   const roles::WriteSet view = session.step();
   std::set<Identity> found;
   for (const roles::Card& one : cards) found.insert(one.patient.identity);
-  for (const auto& [patient, until] : text.starts_with(role) ? std::map<Identity, Time>() : team_patients_at(view, session.now())) {
+  const auto add_if_named = [&](const Identity& patient) {
     if (const auto name = shown_name(view, patient); name && clinical::is_same_name(*name, text)) found.insert(patient);
+  };
+  if (!text.starts_with(role)) {
+    for (const auto& [patient, until] : team_patients_at(view, session.now())) add_if_named(patient);
+    for (const roles::EmergencyCase& one : roles::open_cases(view)) {
+      if (!is_former_entry(view, one.patient, session.now())) add_if_named(one.patient);
+    }
   }
   if (found.size() <= 1) return found.empty() ? std::nullopt : std::optional(*found.begin());
   std::string all;

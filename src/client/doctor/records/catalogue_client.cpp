@@ -253,7 +253,7 @@ std::set<Identity> late_hospitals(DoctorSession& session, std::span<const roles:
 
 Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::agent::Right> rights, const ListingOptions& options) {
   const auto needs_no_listing = [now = session.now()](const roles::agent::Right& one) {
-    return !one.is_in_force(now) && !one.may_resume(now);
+    return (!one.is_in_force(now) && !one.may_resume(now)) || (one.is_outside_authorship() && one.successor);
   };
   std::erase_if(rights, needs_no_listing);
   if (!rights.empty()) TRY_VOID(note_successors(session, rights));

@@ -133,6 +133,20 @@ Result<void> adopt_copy(const DoctorSession& session, roles::WriteSet& step, con
   return {};
 }
 
+Result<void> repeat_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& from, const TransactionHash& to) {
+  const std::filesystem::path file = written_copy(step, written_folder(session), from);
+  if (file.empty()) return {};
+  const std::filesystem::path second = file.parent_path() / (to_hex(to) + file.extension().string());
+  index_copy(step, to, file);
+  TRY_VOID(remove_copy(second));
+  return copy_durably(file, second);
+}
+
+void remove_written_copies(const DoctorSession& session, std::span<const TransactionHash> records) {
+  std::error_code ignored;
+  for (const TransactionHash& htxm : records) std::filesystem::remove(written_copy(session.step(), written_folder(session), htxm), ignored);
+}
+
 std::vector<std::filesystem::path> copies_on_disk(const DoctorSession& session, bool with_written) {
   std::vector<std::filesystem::path> all;
   std::error_code none;

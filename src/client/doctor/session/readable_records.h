@@ -28,6 +28,11 @@ namespace caduceus {
 // Does the same by moving a file that was fetched into the agent's copies.
 [[nodiscard]] Result<void> adopt_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
                                       const std::filesystem::path& file);
+// Keeps the copy of a record, if there is one, under a second htxM, too.
+[[nodiscard]] Result<void> repeat_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& from,
+                                       const TransactionHash& to);
+// Removes the copies of records that the agent has forgotten. A file that stays is shown nowhere.
+void remove_written_copies(const DoctorSession& session, std::span<const TransactionHash> records);
 // Returns the files of fetched records, "h1-2.3.json", and if wanted those in the folder of written ones.
 [[nodiscard]] std::vector<std::filesystem::path> copies_on_disk(const DoctorSession& session, bool with_written);
 [[nodiscard]] Result<void> remove_copy(const std::filesystem::path& file);

@@ -1,4 +1,4 @@
-// caduceus doctor write, written: records for a patient, delivered to the doctor's hospital
+// caduceus doctor write, written: records for a patient, delivered to the hospital that stores them
 // (docs/protocol.md §5).
 // caduceus doctor correct, withdraw: a record stays as it was signed, and another one says what takes its place.
 #include "client/doctor/delivery/doctor_delivery.h"
@@ -55,8 +55,18 @@ Result<Reported<WriteOutput>> write_for_patient(DoctorSession& session, const Wr
   return report;
 }
 
+Result<Identity> present_patient(const DoctorSession& session, const CardInput& input) {
+  TRY(const Addressee given, addressee_of(session, input));
+  return with_present_keys(session, given).patient;
+}
+
+std::string number_or_waiting(const DoctorSession& session, const roles::WrittenRecord& record) {
+  return record.place ? record_number(session, record.hospital(session.self().hospital()), *record.place) : session.say("waits"_t);
+}
+
 // Says in words what a record has to do with another one; empty when nothing.
 std::string relation(const DoctorSession& session, const WrittenRow& record) {
+  if (record.undelivered) return session.say("not delivered: the emergency access ended first"_t);
   if (record.lost && !record.replaced_by && !record.withdrawn_by) return session.say("lost by the hospital: write it again"_t);
   for (const auto& [other, phrase] :
        {std::pair(record.withdrawn_by, "withdrawn by {0}"_t), std::pair(record.replaced_by, "replaced by {0}"_t),
@@ -67,17 +77,17 @@ std::string relation(const DoctorSession& session, const WrittenRow& record) {
 }
 
 Result<Reported<WrittenRows>> written(DoctorSession& session, const WrittenInput& input) {
-  TRY(const roles::Card card, input.patient.read(session));
+  TRY(const Identity patient, present_patient(session, input.patient));
   Reported<WrittenRows> report;
   input.deliver_first(session, report);
-  const auto lost = input.is_offline ? std::set<TransactionHash>() : lost_records(session, card.patient.identity);
-  const auto all = roles::written_for(session.step(), card.patient.identity);
+  const auto lost = input.is_offline ? std::set<TransactionHash>() : lost_records(session, patient);
+  const auto all = roles::written_for(session.step(), patient);
   const roles::WrittenIndex index(all);
-  const auto place_of = [&](const roles::Written& one) { return one.record.place ? to_text(*one.record.place) : session.say("waits"_t); };
+  const auto place_of = [&](const roles::Written& one) { return number_or_waiting(session, one.record); };
   std::vector<std::vector<std::string>> rows;
   for (const roles::Written& one : all) {
-    WrittenRow record{one.record.place ? std::optional(to_text(*one.record.place)) : std::nullopt, to_hex(one.htxm), one.record.title.value,
-                      one.record.written};
+    WrittenRow record = written_row_of(session, one);
+    record.written = one.record.written;
     if (lost.contains(one.htxm)) record.lost = true;
     if (const auto* const later = index.successor_of(one.htxm); later != nullptr && (record.lost || !lost.contains(later->htxm))) {
       (later->record.withdraws ? record.withdrawn_by : record.replaced_by) = place_of(*later);
@@ -130,8 +140,8 @@ struct Replaced {
 // Finds it among those that this doctor wrote for her. A record of before this agent kept a list is taken by its htxM,
 // and the hospital says whether it is the doctor's.
 Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& input) {
-  TRY(const roles::Card card, input.chart.patient.read(session));
-  const auto all = roles::written_for(session.step(), card.patient.identity);
+  TRY(const Identity patient, present_patient(session, input.chart.patient));
+  const auto all = roles::written_for(session.step(), patient);
   std::string text = trimmed_id(input.record);
   const std::string own = session.self().hospital().name.value + ":";
   if (text.starts_with(own)) text.erase(0, own.size());
@@ -142,8 +152,13 @@ Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& i
     const auto at = std::ranges::find(all, found.htxm, &roles::Written::htxm);
     if (at != all.end()) known = &*at;
   } else {
-    TRY(const auto places, parse_places(text));
-    const auto at = std::ranges::find_if(all, [&](const auto& one) { return places.size() == 1 && one.record.place == places.front(); });
+    const std::size_t colon = text.find(':');
+    const Identity& home = session.self().hospital();
+    const std::string hospital = colon == std::string::npos ? home.name.value : text.substr(0, colon);
+    TRY(const auto places, parse_places(text.substr(colon + 1)));
+    const auto at = std::ranges::find_if(all, [&](const roles::Written& one) {
+      return places.size() == 1 && one.record.place == places.front() && one.record.hospital(home).name.value == hospital;
+    });
     if (at == all.end())
       return failure("{0} is not a record that you wrote for this patient: caduceus doctor written lists them"_t, {text});
     known = &*at;
@@ -151,11 +166,11 @@ Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& i
   if (known != nullptr) {
     found.htxm = known->htxm;
     found.title = one_line(known->record.title.value);
-    if (known->record.place) found.place = to_text(*known->record.place);
+    if (known->record.place) found.place = number_or_waiting(session, known->record);
   }
   const auto* const later = roles::WrittenIndex(all).successor_of(found.htxm);
-  if (later != nullptr && (!later->record.place || !lost_records(session, card.patient.identity).contains(later->htxm))) {
-    const std::string by = later->record.place ? to_text(*later->record.place) : session.say("waits"_t);
+  if (later != nullptr && (!later->record.place || !lost_records(session, patient).contains(later->htxm))) {
+    const std::string by = number_or_waiting(session, later->record);
     return failure(
         later->record.withdraws ? "{0} is withdrawn already, by {1}"_t : "{0} is replaced by {1} already: correct or withdraw that one"_t,
         {found.place, by});
@@ -181,6 +196,8 @@ Result<Reported<WriteOutput>> correct_record(DoctorSession& session, const Corre
   Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
   TRY(const Replaced replaced, find_replaced(session, input));
+  if (waiting_in_emergency(session, replaced.htxm))
+    return failure("no hospital has stored this record yet: withdraw it, and write the corrected version"_t);
   const ImportedFiles files(session);
   TRY(Chart chart, find_chart(session, input.chart, replaced.htxm));
   TRY(Sources sources, read_sources(session, input.sources, Purpose::write, recogniser(session, chart)));
@@ -191,13 +208,32 @@ Result<Reported<WriteOutput>> correct_record(DoctorSession& session, const Corre
   return report;
 }
 
+// Records from an emergency that no hospital has stored need no withdrawal. Those that were signed together go together.
+Result<Reported<WriteOutput>> discard_waiting(DoctorSession& session, const roles::PendingDelivery& pending) {
+  if (pending.route.value().is_unanswered)
+    return failure("{0} may have stored this record without answering: withdraw it when that hospital answers again"_t,
+                   {session.display_name(pending.hospital(session.self()))});
+  TRY_VOID(discard_delivery(session, pending));
+  drop_unsent(session);
+  Reported<WriteOutput> report;
+  report.output.patient = to_string(pending.deliver.patient);
+  for (const roles::RecordDraft& draft : pending.drafts.items)
+    report.say(session.say("discarded before any hospital stored it: {0}"_t, {one_line(draft.title.value)}));
+  return report;
+}
+
 Result<Reported<WriteOutput>> withdraw(DoctorSession& session, const WithdrawInput& input) {
   const std::string reason = one_line(input.reason);
   if (reason.empty()) return failure("{0} must not be empty"_t, {"--reason"});
   if (reason.size() > 200) return failure("{0} can have at most {1} bytes"_t, {"--reason", "200"});
+  // This comes first, since delivering would put the record into the chart.
+  const auto htxm = parse_hex<TransactionHash>(trimmed_id(input.record));
+  if (const auto waiting = htxm ? waiting_in_emergency(session, *htxm) : std::nullopt; waiting && !waiting->route.value().is_unanswered)
+    return discard_waiting(session, *waiting);
   Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
   TRY(const Replaced replaced, find_replaced(session, input));
+  if (const auto waiting = waiting_in_emergency(session, replaced.htxm)) return discard_waiting(session, *waiting);
   const ImportedFiles files(session);
   TRY(const auto folder, make_scratch(session));
   const std::filesystem::path file = folder / "withdrawal.txt";
@@ -216,9 +252,9 @@ Result<Reported<WriteOutput>> withdraw(DoctorSession& session, const WithdrawInp
 
 void add_writing(std::vector<Operation<DoctorSession>>& table) {
   add_checking(table);
-  table.push_back(operation(Effect::writes, "write", "Write records for a patient who is linked to your hospital"_t,
-                            "doctor write --dir dr-lee --patient card letter.pdf --title \"Discharge letter\" --keyword penicillin",
-                            write_for_patient));
+  table.push_back(operation(
+      Effect::writes, "write", "Write records for a patient who is linked to your hospital, or during an emergency access"_t,
+      "doctor write --dir dr-lee --patient card letter.pdf --title \"Discharge letter\" --keyword penicillin", write_for_patient));
   table.push_back(operation(Effect::reads, "written", "List the records that you have written for a patient"_t,
                             "doctor written --dir dr-lee --patient card", written));
 }

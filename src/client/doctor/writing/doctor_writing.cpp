@@ -5,6 +5,7 @@
 
 #include "client/doctor/chart/doctor_chart.h"
 #include "client/doctor/delivery/doctor_delivery.h"
+#include "client/doctor/delivery/emergency_routes.h"
 #include "client/doctor/patients/renamed_patients.h"
 #include "client/doctor/records/catalogue_client.h"
 #include "core/base/shown_text.h"
@@ -49,12 +50,6 @@ Result<PlannedRecord> read_record(DoctorSession& session, const RecordSource& so
   return planned;
 }
 
-WrittenRow shown(const std::optional<RecordPlace>& place, const TransactionHash& htxm, const std::string& title, bool is_before) {
-  WrittenRow record{place ? std::optional(to_text(*place)) : std::nullopt, to_hex(htxm), title};
-  if (is_before) record.before = true;
-  return record;
-}
-
 Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, std::vector<PlannedRecord> fresh) {
   std::vector<roles::RecordDraft> drafts;
   std::vector<Bytes32> digests;
@@ -66,19 +61,20 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
     notes.push_back(one.source->note);
     notes.back().replaces = one.replaces;
   }
+  TRY(auto route, choose_route(session, {chart.patient(), drafts, notes}));
   auto slot = take_slot(session);
   if (!slot) return failure("nothing was written: {0}"_t, {slot.error()});
   roles::WriteSet change = session.step();
   roles::PendingDelivery pending = roles::sign_delivery(change, session.self(), chart.patient(), std::move(drafts), *std::move(slot),
-                                                        session.now(), session.random(), std::move(notes));
+                                                        session.now(), session.random(), std::move(notes), std::move(route));
   roles::remember_signed(change, session.self(), pending, digests);
-  const auto hashes = record_hashes(session.self().hospital(), pending.deliver.group.group);
+  const auto hashes = pending.hashes(session.self());
   std::vector<std::filesystem::path> old_copies;
   for (std::size_t i = 0; i < fresh.size(); ++i) {
     for (const TransactionHash& lost : fresh[i].lost) {
       if (const auto row = change.get(roles::written_records, {chart.patient(), lost})) {
         change.put(roles::former_records, row->digest, {row->digest != fresh[i].digest, fresh[i].replaces});
-        change.erase(roles::agent::reader_rows, {chart.patient(), session.self().hospital(), row->place.value()});
+        change.erase(roles::agent::reader_rows, {chart.patient(), row->hospital(session.self().hospital()), row->place.value()});
       }
       change.erase(roles::written_records, {chart.patient(), lost});
       roles::forget_facts(change, chart.patient(), lost);
@@ -137,17 +133,10 @@ Result<void> plan_for_losses(DoctorSession& session, const Identity& patient, st
   return {};
 }
 
-// Returns the patient of an open emergency whom the input names by id or by name.
-std::optional<Identity> emergency_patient_in(const DoctorSession& session, const CardInput& input) {
-  const roles::WriteSet view = session.step();
-  const auto identity = input.given_identity(session);
-  for (const roles::EmergencyCase& one : roles::open_cases(view)) {
-    const auto shown = roles::shown_name(view, one.patient);
-    const bool has_name = shown && !input.known.empty() && clinical::is_same_name(*shown, input.known);
-    const bool has_card = view.get(roles::doctor_patients, one.patient).has_value();
-    if (!has_card && (has_name || (identity && *identity == one.patient))) return one.patient;
-  }
-  return std::nullopt;
+Result<void> meet_owner(roles::WriteSet& step, const DoctorSession& session, const std::optional<roles::Card>& card) {
+  if (!card) return {};
+  const auto good = roles::meet(step, session.self(), *card);
+  return good ? Result<void>() : failure("the card"_t, good.error());
 }
 
 }  // namespace
@@ -158,30 +147,39 @@ void ChartInput::declare(const Command& command) {
   command.add_flag("--yes", is_sure, "Write the records even if they appear to belong to another patient"_t);
 }
 
-Result<roles::Card> card_to_write_for(DoctorSession& session, const CardInput& input) {
-  auto card = input.given_card(session);
-  const auto patient = card ? std::nullopt : emergency_patient_in(session, input);
-  if (!patient) return card;
-  if (!ask_if_linked(session, *patient).value_or(true)) return failure(not_linked_in_words(session));
-  return failure(
-      "nothing was written, because signing needs the check-in code from the patient's app, and an emergency access does not bring it. Record this in your hospital's own system"_t);
+Result<Addressee> addressee_of(const DoctorSession& session, const CardInput& input) {
+  const auto card = input.given_card(session);
+  if (card) return Addressee{card->patient.identity, *card};
+  const auto named = input.given_identity(session);
+  if (!named) return tl::unexpected(card.error());
+  const roles::WriteSet view = session.step();
+  const bool is_known = view.has_under(roles::written_records, encode(*named)) ||
+                        std::ranges::count(roles::open_cases(view), *named, &roles::EmergencyCase::patient) > 0;
+  if (!is_known) return tl::unexpected(card.error());
+  return Addressee{*named};
+}
+
+Addressee with_present_keys(const DoctorSession& session, const Addressee& given) {
+  if (!given.card) return given;
+  const roles::Card card = present_card(session.step(), *given.card);
+  return {card.patient.identity, card};
 }
 
 Result<Chart> find_chart(DoctorSession& session, const ChartInput& input, const std::optional<TransactionHash>& replaced) {
-  TRY(const roles::Card scanned, card_to_write_for(session, input.patient));
+  TRY(const Addressee scanned, addressee_of(session, input.patient));
   const std::string given = one_line(input.patient_name);
   if (given.size() > 256) return failure("{0} can have at most {1} bytes"_t, {"--patient-name", "256"});
   // take_slot() will ask both chains.
   session.chains().sup().client().connect_ahead();
   session.med().connect_ahead(session.self().hospital());
-  ask_register(session, scanned.patient.identity);
-  const roles::Card card = present_card(session.step(), scanned);
-  const Identity& patient = card.patient.identity;
+  ask_register(session, scanned.card ? std::optional(scanned.patient) : std::nullopt);
+  const Addressee present = with_present_keys(session, scanned);
+  const Identity& patient = present.patient;
   roles::WriteSet view = session.step();  // which is not written
-  if (const auto good = roles::meet(view, session.self(), card); !good) return failure("the card"_t, good.error());
+  TRY_VOID(meet_owner(view, session, present.card));
   if (replaced) roles::forget_facts(view, patient, *replaced);
-  Chart chart{card, known_patient(view, patient), "", given};
-  chart.is_old_card = patient != scanned.patient.identity;
+  Chart chart{present.card, known_patient(view, patient), "", given};
+  chart.is_old_card = patient != scanned.patient;
   clinical::Person& person = chart.known.person;
   if (!given.empty()) person.names = {given};
   if (person.birth_date.empty() && roles::facts_of(view, patient).empty()) {
@@ -227,7 +225,7 @@ Result<void> open_chart(DoctorSession& session, Chart& chart, const Sources& sou
     return failure("{0} — --yes writes them anyway, --only chooses some of an import's records, --patient-name sets the patient's name"_t,
                    {chart.judged.refusal});
   roles::WriteSet met = session.step();
-  if (const auto good = roles::meet(met, session.self(), chart.card); !good) return failure("the card"_t, good.error());
+  TRY_VOID(meet_owner(met, session, chart.card));
   // A name from the records is remembered when they are signed, and one that was given at once.
   if (!chart.given_name.empty()) met.put(roles::patient_names, chart.patient(), {chart.given_name});
   if (chart.name.empty() && chart.judged.refusal.empty() && !chart.judged.names.empty()) chart.name = chart.judged.names.front();
@@ -242,19 +240,23 @@ std::string whom(const Session& session, const Chart& chart) {
 
 std::set<TransactionHash> lost_records(DoctorSession& session, const Identity& patient) {
   roles::WriteSet step = session.step();
-  const roles::agent::RightKey key = roles::agent::add_authorship(step, session.self().licence.licence, patient);
+  const roles::RightId authorship = roles::agent::add_authorship(step, session.self().licence.licence, patient).id;
+  std::vector<roles::agent::Right> rights = roles::agent::rights_of(step, patient);
+  std::erase_if(rights, [&](const roles::agent::Right& one) { return one.key.id != authorship; });
   const Result<void> added = step.writes().empty() ? Result<void>() : session.write(step);
-  const auto outcome = added.and_then([&] { return list_rights(session, {step.get(roles::agent::reader_rights, key).value()}); });
+  const auto outcome = added.and_then([&] { return list_rights(session, rights); });
   if (!outcome || !outcome->failures.empty()) {
     const Failure& why = outcome ? outcome->failures.begin()->second : outcome.error();
     session.tell(Failure("could not check that the hospital still has your earlier records: {0}"_t, {why}));
     return {};
   }
   std::set<TransactionHash> lost;
-  for (const roles::agent::Row& row : roles::agent::rows_beside(session.step(), key)) {
-    const roles::agent::Cover* const cover = row.find(key.id);
-    if (cover != nullptr && cover->standing == roles::agent::Standing::lost && row.state != roles::ItemState::erased)
-      lost.insert(row.htxm.value());
+  for (const roles::agent::Right& right : rights) {
+    for (const roles::agent::Row& row : roles::agent::rows_beside(session.step(), right.key)) {
+      const roles::agent::Cover* const cover = row.find(authorship);
+      if (cover != nullptr && cover->standing == roles::agent::Standing::lost && row.state != roles::ItemState::erased)
+        lost.insert(row.htxm.value());
+    }
   }
   return lost;
 }
@@ -281,6 +283,17 @@ Result<std::vector<PlannedRecord>> plan_records(DoctorSession& session, const Id
   return all;
 }
 
+WrittenRow written_row_of(const DoctorSession& session, const roles::Written& one) {
+  WrittenRow row{std::nullopt, to_hex(one.htxm), one.record.title.value};
+  if (one.record.place) {
+    row.place = to_text(*one.record.place);
+    row.hospital = one.record.hospital(session.self().hospital()).name.value;
+  } else if (const auto waiting = waiting_in_emergency(session, one.htxm); waiting && is_undelivered(session, *waiting)) {
+    row.undelivered = true;
+  }
+  return row;
+}
+
 Result<std::vector<WrittenRow>> write_records(DoctorSession& session, const Chart& chart, std::span<const RecordSource> sources,
                                               Repeats repeats) {
   TRY(std::vector<PlannedRecord> all, plan_records(session, chart.patient(), sources, repeats));
@@ -289,7 +302,8 @@ Result<std::vector<WrittenRow>> write_records(DoctorSession& session, const Char
   std::vector<std::size_t> lines;  // where in the list the fresh ones stand
   for (PlannedRecord& one : all) {
     if (one.before) {
-      records.push_back(shown(one.before->record.place, one.before->htxm, one.before->record.title.value, true));
+      records.push_back(written_row_of(session, *one.before));
+      records.back().before = true;
       continue;
     }
     lines.push_back(records.size());
@@ -297,12 +311,12 @@ Result<std::vector<WrittenRow>> write_records(DoctorSession& session, const Char
     fresh.push_back(std::move(one));
   }
   if (fresh.empty()) return records;
-  TRY(const roles::PendingDelivery pending, sign(session, chart, std::move(fresh)));
-  TRY(const roles::Delivered delivered, deliver(session, pending, Delivery::first));
-  const auto hashes = record_hashes(session.self().hospital(), pending.deliver.group.group);
-  for (std::uint32_t i = 0; i < hashes.size(); ++i) {
-    records[lines[i]] = shown(RecordPlace{delivered.batch, i + 1}, hashes[i], pending.drafts.items[i].title.value, false);
-  }
+  TRY(roles::PendingDelivery pending, sign(session, chart, std::move(fresh)));
+  TRY_VOID(deliver(session, pending, Delivery::first));
+  const auto hashes = pending.hashes(session.self());
+  for (std::size_t i = 0; i < hashes.size(); ++i)
+    records[lines[i]] =
+        written_row_of(session, {hashes[i], session.step().get(roles::written_records, {chart.patient(), hashes[i]}).value()});
   return records;
 }
 
@@ -315,7 +329,11 @@ void add_written(const DoctorSession& session, const Chart& chart, std::vector<W
     const bool is_before = record.before.has_value();
     if (!place.empty() && (!is_before || !batch)) batch = std::stoul(place.substr(0, place.find('.')));
     if (place.empty()) report.missing = "already signed and queued; `doctor sync` sends it, do not write it again"_t;
-    const std::string shown = place.empty() ? session.say("waits"_t) : place, title = one_line(record.title);
+    if (record.undelivered)
+      report.missing = "signed, but not delivered, because the emergency access has ended: record it in your hospital's own system"_t;
+    const bool is_outside = record.hospital && *record.hospital != session.self().hospital().name.value;
+    const std::string number = is_outside ? *record.hospital + ":" + place : place;
+    const std::string shown = place.empty() ? session.say("waits"_t) : number, title = one_line(record.title);
     report.say(is_before ? session.say("{0}  {1} (written before)"_t, {shown, title}) : (shown + "  ").append(title));
   }
   report.output = {batch, to_string(chart.patient()), chart.name, chart.judged.warnings, std::move(records)};

@@ -79,7 +79,7 @@ struct ChartInput {
   void declare(const Command& command);
 };
 struct Chart {
-  roles::Card card;
+  std::optional<roles::Card> card;  // An emergency brings none.
   ExpectedPatient known;
   std::string name;  // as the agent knows it after the operation; empty when nobody said it
   std::string given_name;  // by --patient-name
@@ -89,9 +89,15 @@ struct Chart {
 
   [[nodiscard]] const Identity& patient() const { return known.identity; }
 };
-// Returns the card that the input names, as CardInput::given_card() does. An emergency brings no card, so for a patient whom only an
-// emergency has identified, the failure says where to record instead.
-[[nodiscard]] Result<roles::Card> card_to_write_for(DoctorSession& session, const CardInput& input);
+// Says whom records are written for.
+struct Addressee {
+  Identity patient;
+  std::optional<roles::Card> card{};
+};
+// Returns the owner of the card that the input names, as CardInput::given_card() does, or else a patient whom an emergency has identified.
+[[nodiscard]] Result<Addressee> addressee_of(const DoctorSession& session, const CardInput& input);
+// Follows the owner of a card to new keys. An emergency stays with the name under which it was opened.
+[[nodiscard]] Addressee with_present_keys(const DoctorSession& session, const Addressee& given);
 // Reads the card, and gathers what is known of its owner; a record that is about to be replaced does not count. Nothing
 // is written. Errors: the card is refused.
 [[nodiscard]] Result<Chart> find_chart(DoctorSession& session, const ChartInput& input,
@@ -142,8 +148,12 @@ struct WrittenRow {
   Omittable<std::string> withdraws{};
   Omittable<std::string> withdrawn_by{};
   Omittable<bool> lost{};  // by the hospital, in a restore
-  CADUCEUS_KEYS(WrittenRow, place, htxm, title, written, before, replaces, replaced_by, withdraws, withdrawn_by, lost);
+  Omittable<std::string> hospital{};  // that stores it
+  Omittable<bool> undelivered{};  // The emergency ended before a hospital took it.
+  CADUCEUS_KEYS(WrittenRow, place, htxm, title, written, before, replaces, replaced_by, withdraws, withdrawn_by, lost, hospital,
+                undelivered);
 };
+[[nodiscard]] WrittenRow written_row_of(const DoctorSession& session, const roles::Written& one);
 struct WriteOutput {
   std::optional<std::uint64_t> batch;
   std::string patient;

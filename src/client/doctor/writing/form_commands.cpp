@@ -1,6 +1,7 @@
 // caduceus doctor note, allergy, prescribe, stop, resolve: signs what a doctor types as a FHIR record (host/fhir/forms.h).
 #include "client/doctor/chart/chart_refresh.h"
 #include "client/doctor/chart/doctor_chart.h"
+#include "client/doctor/delivery/doctor_delivery.h"
 #include "client/doctor/patients/renamed_patients.h"
 #include "client/doctor/writing/doctor_writing.h"
 #include "core/base/shown_text.h"
@@ -120,10 +121,10 @@ Result<std::string> form_time(const DoctorSession& session, const std::string& g
 Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput& input, const std::string& title,
                                         const std::function<std::string(const fhir::FormContext&)>& make) {
   TRY(const std::string time, form_time(session, input.time));
-  TRY(const roles::Card given, card_to_write_for(session, input.patient));
-  const roles::Card card = present_card(session.step(), given);
-  const Identity& patient = card.patient.identity;
-  Chart chart{card, known_patient(session.step(), patient), shown_name(session.step(), patient).value_or(""), ""};
+  TRY(const Addressee given, addressee_of(session, input.patient));
+  const Addressee present = with_present_keys(session, given);
+  const Identity& patient = present.patient;
+  Chart chart{present.card, known_patient(session.step(), patient), shown_name(session.step(), patient).value_or(""), ""};
   std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
   if (input.is_sensitive) resource = fhir::labelled_as_sensitive(resource);
   if (input.is_held) {
@@ -146,7 +147,6 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   TRY_VOID(open_chart(session, chart, sources, false));
   auto written = write_records(session, chart, sources.records, Repeats::left_out);
   if (!written) {
-    if (written.error().message.find(name(Reject::visit_unknown)) != std::string::npos) return failure(not_linked_in_words(session));
     // What is signed and waits for the hospital must not be typed again.
     TRY(const auto planned, plan_records(session, patient, sources.records, Repeats::left_out));
     if (planned.front().before) written = write_records(session, chart, sources.records, Repeats::left_out);
@@ -306,6 +306,13 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
     return failure("the chart has no such current entry; it may have changed or ended meanwhile: look at the chart again"_t);
   if (chart->chart.entries[line->entry].kind == clinical::Kind::allergy && has_unseen_entry(session, patient, *chart, *line))
     return failure("nothing was signed: this allergy has changed since you last looked, so read the chart again"_t);
+  // The ending names the entry's record by its hash, which changes if another hospital takes that record.
+  const auto may_move = [&](std::size_t i) {
+    const ReadableRecord& record = chart->records[chart->chart.entries[i].source];
+    return record.is_own && !record.place && record.htxm && waiting_in_emergency(session, *record.htxm);
+  };
+  if (may_move(line->entry) || std::ranges::any_of(line->merged, may_move))
+    return failure("nothing was signed, because no hospital has stored this entry yet: withdraw its record instead"_t);
   // The ending names the entry, and would reveal it at another hospital. An unlabelled entry of the line is no secret.
   const auto is_labelled = [&](std::size_t i) { return clinical::is_sensitive_record(chart->json_of(chart->chart.entries[i].source)); };
   const auto is_held = [&](std::size_t i) { return chart->records[chart->chart.entries[i].source].hold.until.has_value(); };

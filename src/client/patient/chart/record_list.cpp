@@ -7,6 +7,7 @@
 #include "client/patient/records/patient_summary.h"
 #include "client/patient/records/record_pages.h"
 #include "client/patient/records/record_readings.h"
+#include "client/patient/session/wallet_names.h"
 #include "client/patient/sync/patient_sync.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/select/search.h"
@@ -63,8 +64,9 @@ struct PatientRecordRow {
   std::string contents{};  // with --describe or --search
   std::vector<std::string> excerpts{};  // where the search found its words
   Omittable<std::string> instant{};  // the time behind `date`
+  Omittable<std::string> doctor_of{};  // the author's hospital, if they wrote at another one in an emergency
   CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, origin, written, state,
-                height, replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts, instant);
+                height, replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts, instant, doctor_of);
 };
 
 struct PatientRecordsOutput {
@@ -116,6 +118,7 @@ PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& 
                             roles::RecordState state, bool is_excluded) {
   const roles::RecordNotice& notice = record.notice;
   const auto correction = corrections.find(record.htxm());
+  const auto employer = outside_employer(step, notice.terms);
   return {.place = to_string(notice.place),
           .hospital = short_name(record.name().hospital),
           .htxm = to_hex(record.htxm()),
@@ -134,14 +137,18 @@ PatientRecordRow record_row(const roles::WriteSet& step, const pat::HeldRecord& 
           .withdrawn = correction != corrections.end() && correction->second.withdraws,
           .status = pat::status_in_wallet(step, record, state),
           .excluded = is_excluded,
-          .indexed = pat::is_found_by_entry(step, record)};
+          .indexed = pat::is_found_by_entry(step, record),
+          .doctor_of = employer ? Omittable<std::string>(short_name(*employer)) : Omittable<std::string>()};
 }
 
 // The title is the doctor's text: it comes last.
-std::vector<std::string> row_of(Language language, const pat::HeldRecord& record, const Corrections& corrections, Time now) {
+std::vector<std::string> row_of(const Wallet& wallet, const pat::HeldRecord& record, const Corrections& corrections, Time now) {
+  const Language language = wallet.language();
   const std::string correction = correction_in_words(language, corrections, record.htxm());
   const Identity& signer = record.notice.terms.doctor;
-  return {day_of(record.notice), to_string(record.name()), author_in_words(language, roles::origin_of(signer), short_name(signer)),
+  const auto employer = outside_employer(wallet.step(), record.notice.terms);
+  const std::string author = employer ? say(language, "{0} of {1}"_t, {short_name(signer), short_name(*employer)}) : short_name(signer);
+  return {day_of(record.notice), to_string(record.name()), author_in_words(language, roles::origin_of(signer), author),
           correction.empty() ? state_in_words(language, record, now) : correction, title_after_day(record.notice)};
 }
 
@@ -165,7 +172,7 @@ void say_records(const Wallet& wallet, const std::vector<pat::HeldRecord>& shown
     const auto found = listed.find(to_hex(record.htxm()));
     if (found == listed.end()) continue;
     const PatientRecordRow& row = *found->second;
-    rows.push_back(row_of(wallet.language(), record, corrections, wall_clock()));
+    rows.push_back(row_of(wallet, record, corrections, wall_clock()));
     if (row.status.text() == "unknown" && !record.erased) rows.back().at(3) = wallet.say("lost by the hospital"_t);
     if (describes) rows.back().back() = one_line(clinical::Formatter(wallet.language()).clauses({row.heading, row.contents}));
     for (const std::string& excerpt : row.excerpts) rows.push_back({"", "", "", "", "  " + excerpt});

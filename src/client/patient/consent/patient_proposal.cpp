@@ -171,15 +171,15 @@ Result<pat::RecordNames> records_among(const Wallet& wallet, const ProposalScope
 
 }  // namespace
 
-bool is_readers_own(const pat::HeldRecord& record, const Identity& reader) {
-  return reader.role == Role::doctor && record.notice.terms.doctor.name == reader.name;
+bool is_readers_own(const roles::WriteSet& step, const pat::HeldRecord& record, const Identity& reader) {
+  return reader.role == Role::doctor && record.notice.terms.doctor.name == reader.name && !outside_employer(step, record.notice.terms);
 }
 
 std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
                                          Language language, Time now) {
   PatientSummary summary = for_choosing(step, summary_of(step, std::move(long_records), language, now));
   for (std::size_t i = 0; scope.reader && i < summary.records.size(); ++i)
-    summary.chart.sources[i].is_own = is_readers_own(summary.records[i], *scope.reader);
+    summary.chart.sources[i].is_own = is_readers_own(step, summary.records[i], *scope.reader);
   auto [sensitive, partly_read] = source_marks(step, summary);
   std::set<std::size_t> withheld;
   if (scope.reader) withheld = EarlierChoices(step, summary).withheld_sources(*scope.reader);

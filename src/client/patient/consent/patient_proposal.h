@@ -38,8 +38,9 @@ struct ProposalScope {
 };
 [[nodiscard]] ProposalScope proposal_scope(const roles::patient::HeldQuestion& request);
 
-// Says whether the reader wrote the record, and so reads it without a consent. A care team has no records of its own.
-[[nodiscard]] bool is_readers_own(const roles::patient::HeldRecord& record, const Identity& reader);
+// Says whether the reader wrote the record, and so reads it without a consent. A care team has no records of its own, and
+// another hospital than the author's gives nothing to an author.
+[[nodiscard]] bool is_readers_own(const roles::WriteSet& step, const roles::patient::HeldRecord& record, const Identity& reader);
 // Lists the current records in the scope's hospitals, the newest first.
 [[nodiscard]] std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
                                                        Language language, Time now);

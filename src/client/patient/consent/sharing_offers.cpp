@@ -51,7 +51,7 @@ class OfferFinder {
     const auto decided = decided_up_to(all);
     std::set<std::string> news, covered = covered_names(shared_);
     for (const pat::HeldRecord& record : records_) {
-      if (is_readers_own(record, longest.reader())) {
+      if (is_readers_own(step_, record, longest.reader())) {
         covered.insert(to_string(record.name()));
       } else if (is_news(record, decided, all.front().held.made)) {
         news.insert(to_string(record.name()));

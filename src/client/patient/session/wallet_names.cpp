@@ -7,6 +7,7 @@
 #include "core/roles/patient/session/patient_tables.h"
 #include "core/roles/people/profession.h"
 #include "core/roles/records/desk_notice.h"
+#include "core/roles/records/record_origin.h"
 
 namespace caduceus {
 namespace {
@@ -32,7 +33,8 @@ struct MetDoctor {
   bool is_looked_up = false;       // the wallet reads the doctor's key at the mailbox host
 };
 
-// SUP's word on the employer counts first, then the doctor's own, and then a hospital's.
+// SUP's word on the employer counts first, then the doctor's own, and then a hospital's. A record names the hospital that stores
+// it, but the emergency in which another hospital's doctor wrote it is among the accesses.
 std::map<Identity, MetDoctor> met_doctors(const roles::WriteSet& step) {
   std::map<Identity, MetDoctor> all;
   for (const pat::HeldRecord& record : pat::records_of(step)) {
@@ -132,6 +134,12 @@ Result<void> fetch_names(Wallet& wallet, const Identity& hospital, bool is_host,
 void keep_doctor_name(roles::WriteSet& step, const Identity& doctor, const HeldDoctorName& held, Rng& rng) {
   if (!step.get(doctor_name_salt, Byte{0})) step.put(doctor_name_salt, Byte{0}, rng.bytes<32>());
   step.put(held_doctor_names, doctor_name_key(step, doctor), held);
+}
+
+std::optional<Identity> outside_employer(const roles::WriteSet& step, const RecordTerms& record) {
+  if (roles::origin_of(record.doctor) != roles::RecordOrigin::doctor) return std::nullopt;
+  const auto held = held_name_of(step, record.doctor);
+  return held && held->employer != record.hospital ? std::optional(held->employer) : std::nullopt;
 }
 
 std::map<Identity, std::vector<roles::WantedName>> names_to_ask(const roles::WriteSet& step, const Identity& host,

@@ -18,6 +18,9 @@ struct HeldDoctorName {
 };
 void keep_doctor_name(roles::WriteSet& step, const Identity& doctor, const HeldDoctorName& held, Rng& rng);
 
+// Returns the employer of a record's author, if that is not the hospital for which the record was signed: they wrote in an emergency.
+[[nodiscard]] std::optional<Identity> outside_employer(const roles::WriteSet& step, const RecordTerms& record);
+
 // Says which of the reachable hospitals to ask about which doctors. Each knows already that they deal with the patient.
 [[nodiscard]] std::map<Identity, std::vector<roles::WantedName>> names_to_ask(const roles::WriteSet& step, const Identity& host,
                                                                               const std::set<Identity>& reachable, Time now);

@@ -64,8 +64,8 @@ TEST_F(HospitalTest, a_delivery_is_one_batch_and_is_taken_once) {
   EXPECT_TRUE(check_delivery(terms(), doctor.signing.identity, made, uploads, now));
   EXPECT_FALSE(must(delivered_before(read(), made)));
   step([&](WriteSet& writes) {
-    EXPECT_TRUE(
-        take_delivery(writes, made, uploads, next_batch(writes, made.patient), must(encryption_factors(hospital_side.factors(), 1, 3))));
+    EXPECT_TRUE(take_delivery(writes, made.licence.licence.hospital, made, uploads, next_batch(writes, made.patient),
+                              must(encryption_factors(hospital_side.factors(), 1, 3))));
   });
   const auto before = must(delivered_before(read(), made));
   ASSERT_TRUE(before);
@@ -109,7 +109,8 @@ TEST_F(HospitalTest, of_two_deliveries_under_one_slot_the_second_is_not_taken) {
     Checked<Delivered> taken = reject(Reject::too_long);
     step([&](WriteSet& writes) {
       const auto n = static_cast<std::uint32_t>(whole.size());
-      taken = take_delivery(writes, made, whole, batch, must(encryption_factors(hospital_side.factors(), batch, n)));
+      taken = take_delivery(writes, made.licence.licence.hospital, made, whole, batch,
+                            must(encryption_factors(hospital_side.factors(), batch, n)));
       if (!taken) {
         EXPECT_TRUE(writes.writes().empty());
       }
@@ -224,7 +225,8 @@ TEST_F(HospitalTest, doctors_who_cancel_each_other_are_published_one_after_the_o
                                  {slot, UnusedString::assume_unused(slot_string(net, slot))}, by.aggregate, chosen);
     WriteSet writes(tables);
     const std::uint32_t batch = next_batch(writes, made.patient);
-    EXPECT_TRUE(take_delivery(writes, made, uploads, batch, must(encryption_factors(hospital_side.factors(), batch, 1))));
+    EXPECT_TRUE(take_delivery(writes, made.licence.licence.hospital, made, uploads, batch,
+                              must(encryption_factors(hospital_side.factors(), batch, 1))));
     tables.apply(writes);
     return made.group.group;
   };

@@ -15,8 +15,12 @@
 
 namespace caduceus::roles {
 
-// Carries the next part of a record's bytes, before the record is delivered, but from another hospital only after a TakeOver. A part that came already is answered again. The hospital
-// keeps an upload for an hour.
+// These limit what another hospital's doctor adds in an emergency: the bytes of a record, and the records under one emergency.
+constexpr std::uint64_t largest_outside_record = 25U << 20U;
+constexpr std::size_t most_outside_records = 256;
+
+// Carries the next part of a record's bytes, but from another hospital only after a TakeOver, and from its doctors only in an emergency.
+// A part that came already is answered again. The hospital keeps an upload for an hour.
 struct Upload {
   static constexpr std::size_t most_bytes = 768U << 10U;
 
@@ -41,8 +45,8 @@ struct DeliveredRecord {
   static auto fields(auto& self, auto visit) { return visit(self.upload, self.title, self.media_type); }
 };
 
-// Makes uploads the patient's next batch of records. The group's lines have the uploads' hashes, in their order. The same delivery gets
-// the same answer again.
+// Makes uploads the patient's next batch of records, but those of another hospital's doctor only in an emergency. The group's lines have
+// the uploads' hashes, in their order. The same delivery gets the same answer again.
 struct Deliver {
   Identity patient;
   med::SignedGroup group;

@@ -44,11 +44,11 @@
   X(AskPrivacyNotice,     PrivacyNotice,                  administrator | any_user,      nothing,               15, front_desk, 7) \
   X(EndpointsQuestion,    EndpointList,                   any_hospital | any_user,       nothing,               15, endpoints, 0) \
   /* records */ \
-  X(Upload,               Uploaded,                       any_hospital | own_doctor | linked_patient, disk_space | journal,  15, none, 5) \
-  X(Deliver,              Delivered,                      own_doctor,                    journal,               60, none, 6) \
+  X(Upload,               Uploaded,                       any_hospital | any_doctor | linked_patient, disk_space | journal,  15, none, 5) \
+  X(Deliver,              Delivered,                      any_doctor,                    journal,               60, none, 6) \
   X(OfferLicence,         Done,                           administrator,                 nothing,               15, none, 46) \
-  X(AskRenewals,          Renewals,                       own_doctor,                    nothing,               15, none, 47) \
-  X(SignAgain,            Done,                           own_doctor,                    nothing,               15, none, 48) \
+  X(AskRenewals,          Renewals,                       any_doctor,                    nothing,               15, none, 47) \
+  X(SignAgain,            Done,                           any_doctor,                    nothing,               15, none, 48) \
   X(EraseRecord,          ErasureReceipt,                 administrator,                 restore,               15, none, 17) \
   X(SearchRecords,        ConsolePage<FoundRecord>,       administrator,                 search_index,          15, console, 8) \
   X(AskOwn,               StreamedAnswer,                 linked_patient,                nothing,               15, none, 8) \

@@ -66,13 +66,6 @@ bool is_present_link(RecordContext& context, const roles::Visit& link) {
   return present && (*present)->agreement.reply() == link.agreement.reply();
 }
 
-roles::ReaderView reader_view(RecordContext& context, const Licence& licence) {
-  return {context.self(), licence, context.now(), [&context](const Identity& patient) {
-            const auto account = context.step().get(roles::med_accounts, patient);
-            return account ? context.chains().keyslots_of(*account) : std::vector<Bytes32>();
-          }};
-}
-
 void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then) {
   const auto known = context.step().get(roles::med_accounts, patient);
   if (known) return then(context.chains().keyslots_of(*known));

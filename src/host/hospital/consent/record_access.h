@@ -7,6 +7,7 @@
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/consent/rights.h"
 #include "core/roles/hospital/emergency/hospital_emergency.h"
+#include "host/hospital/state/reader_view.h"
 #include "host/hospital/state/record_context.h"
 
 namespace caduceus {
@@ -32,8 +33,6 @@ void open_access(RecordContext& context, const RecordCall& call, SealedTo sealed
 
 // Says whether a link that a worker has used is still the patient's.
 [[nodiscard]] bool is_present_link(RecordContext& context, const roles::Visit& link);
-
-[[nodiscard]] roles::ReaderView reader_view(RecordContext& context, const Licence& licence);
 
 // Calls `then` on the loop with the keyslots that MED names for the patient.
 void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then);

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "core/roles/hospital/consent/authorship.h"
+#include "core/roles/hospital/emergency/emergency_writes.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/members/professions.h"
 #include "core/roles/hospital/records/hidden_records.h"
@@ -14,6 +15,7 @@
 #include "core/roles/records/patient_document.h"
 #include "core/sup/state/succession.h"
 #include "host/formats/current_reading.h"
+#include "host/hospital/state/reader_view.h"
 #include "host/runtime/stored_value.h"
 
 namespace caduceus {
@@ -57,6 +59,7 @@ Checked<void> RecordDeliveries::check_uploader(const Identity& caller) const {
     if (context_.chains().sup().departure(context_.self())) return reject(Reject::hospital_gone);
     return context_.step().get(roles::replaced_patients, caller) ? reject(Reject::visit_unknown) : Checked<void>();
   }
+  if (caller.role == Role::doctor) TRY_VOID(context_.employer_of(caller));
   if (caller == context_.self() || caller.role != Role::hospital) return {};
   if (!context_.step().get(roles::taken_over, caller)) return reject(Reject::handover_unwanted);
   if (context_.chains().sup().state().get(sup::StateKey::succession(caller))) return reject(Reject::hospital_gone);
@@ -88,17 +91,18 @@ void RecordDeliveries::on(RecordCall call, roles::Upload upload) {
 }
 
 Checked<void> RecordDeliveries::begin(const UploadId& id, const roles::Upload& first) {
+  TRY(const std::size_t most, uploads_allowed(id.first, first.size));
   Arriving arriving{first.salt, first.size, 0, {}, {}, context_.now(), false};
   if (id.first.role == Role::patient) {
     if (first.size > roles::largest_document) return reject(Reject::document_size);
     TRY(arriving.document_type, roles::document_type_of(first.bytes.value));
     // Uploads that broke off make room, unless a worker has them.
     for (auto one = arriving_.lower_bound({id.first, {}});
-         !may_begin(id.first) && one != arriving_.end() && one->first.first == id.first;) {
+         !may_begin(id.first, most) && one != arriving_.end() && one->first.first == id.first;) {
       one = !one->second->whole && one->second.use_count() == 1 ? arriving_.erase(one) : std::next(one);
     }
   }
-  if (!may_begin(id.first)) return reject(Reject::hospital_busy);
+  if (!may_begin(id.first, most)) return reject(Reject::hospital_busy);
   // A patient's own document is never held, and a closed hospital hands its holds over.
   const bool is_written_here = id.first.role == Role::doctor || id.first == context_.self();
   if (!is_written_here || first.size > most_labelled || !may_have_labels(first.bytes.value)) arriving.hold.emplace();
@@ -106,13 +110,24 @@ Checked<void> RecordDeliveries::begin(const UploadId& id, const roles::Upload& f
   return {};
 }
 
-bool RecordDeliveries::may_begin(const Identity& doctor) const {
+Checked<std::size_t> RecordDeliveries::uploads_allowed(const Identity& caller, std::uint64_t size) const {
+  if (caller.role != Role::doctor) return caller.role == Role::patient ? most_of_patient : most_uploads;
+  TRY(const Identity employer, context_.employer_of(caller));
+  if (employer == context_.self()) return most_uploads;
+  // An upload brings no licence, and an emergency depends only on whose it is.
+  const Licence parties{employer, caller, 0, {}, {}};
+  if (!roles::has_emergency_in_force(context_.step(), reader_view(context_, parties))) return reject(Reject::caller_other);
+  if (size > roles::largest_outside_record) return reject(Reject::too_long);
+  return roles::most_outside_records;
+}
+
+bool RecordDeliveries::may_begin(const Identity& uploader, std::size_t most) const {
   std::size_t all = 0, open = 0;
-  for (auto one = arriving_.lower_bound({doctor, {}}); one != arriving_.end() && one->first.first == doctor; ++one) {
+  for (auto one = arriving_.lower_bound({uploader, {}}); one != arriving_.end() && one->first.first == uploader; ++one) {
     ++all;
     if (!one->second->whole) ++open;
   }
-  return all < (doctor.role == Role::patient ? most_of_patient : most_uploads) && open < most_open;
+  return all < most && open < most_open;
 }
 
 void RecordDeliveries::append(const RecordCall& call, const std::shared_ptr<Arriving>& arriving, roles::Upload upload) {
@@ -186,24 +201,37 @@ void RecordDeliveries::on(const RecordCall& call, const roles::AskLinked& ask) {
   context_.answer(call, roles::response_with(is_linked));
 }
 
+Checked<void> RecordDeliveries::admit_author(roles::WriteSet& step, const Identity& author, const roles::Deliver& delivery) const {
+  TRY(const Identity employer, context_.employer_of(author));
+  if (employer == context_.self()) return {};
+  if (!context_.is_sup_current()) return reject(Reject::sup_behind);
+  const Licence parties{employer, author, 0, {}, {}};
+  return roles::count_emergency_writes(step, delivery.patient, reader_view(context_, parties), delivery.records.items.size());
+}
+
 void RecordDeliveries::on(RecordCall call, roles::Deliver delivery) {
-  // A record for an earlier name goes where that name's records went, unless it arrived before they did.
-  if (!roles::delivered_before(context_.step(), delivery).value_or(std::nullopt))
+  if (delivery.group.group.doctor != call.caller) return context_.refuse(call, Reject::caller_other);
+  // A record for an earlier name goes where that name's records went, unless it arrived before they did. An emergency ends with its name.
+  if (context_.check_own_doctor(call.caller) && !roles::delivered_before(context_.step(), delivery).value_or(std::nullopt))
     delivery.patient = roles::file_name_of(context_.step(), delivery.patient);
   const Identity patient = delivery.patient;
   context_.run_exclusive(std::move(call), about_patient(patient), [this, delivery = std::move(delivery)](RecordCall mine) mutable {
-    if (const auto own = context_.check_own_doctor(mine.caller); !own) return context_.refuse(mine, own.error());
+    const auto employer = context_.employer_of(mine.caller);
+    if (!employer) return context_.refuse(mine, employer.error());
     const auto before = roles::delivered_before(context_.step(), delivery);
     if (!before) return context_.refuse(mine, before.error());
     if (*before) return context_.answer(mine, **before);
+    roles::WriteSet trial = context_.step();  // take() counts the records.
+    if (const auto admitted = admit_author(trial, mine.caller, delivery); !admitted) return context_.refuse(mine, admitted.error());
     auto uploads = uploads_of(mine.caller, delivery);
     if (!uploads) return context_.refuse(mine, uploads.error());
-    check(mine, std::move(delivery), *std::move(uploads));
+    check(mine, *employer, std::move(delivery), *std::move(uploads));
   });
 }
 
-void RecordDeliveries::check(const RecordCall& call, roles::Deliver delivery, std::vector<roles::UploadedRecord> uploads) {
-  const roles::DeliveryTerms terms{context_.self(), context_.genesis().med.epoch_length};
+void RecordDeliveries::check(const RecordCall& call, const Identity& employer, roles::Deliver delivery,
+                             std::vector<roles::UploadedRecord> uploads) {
+  const roles::DeliveryTerms terms{employer, context_.genesis().med.epoch_length};
   const Slot& slot = delivery.group.group.slot;
   auto checked = roles::check_delivery(terms, call.caller, delivery, uploads, context_.now());
   if (checked) checked = roles::check_new(context_.step(), context_.self(), delivery.group.group);
@@ -213,9 +241,13 @@ void RecordDeliveries::check(const RecordCall& call, roles::Deliver delivery, st
   if (!checked) return context_.refuse(call, checked.error());
   const auto visit = context_.visit_of(delivery.patient);
   if (!visit) return context_.refuse(call, visit.error());
+  const bool is_own_doctor = employer == context_.self();
+  const auto issuer = is_own_doctor ? Checked<VerificationKey>(context_.keys().keys.signing.verification_key()) : context_.key_of(employer);
+  if (!issuer) return context_.refuse(call, issuer.error());
   for (const auto& one : delivery.records.items) arriving_.at({call.caller, one.upload})->is_taken = true;
   const std::uint32_t batch = roles::next_batch(context_.step(), delivery.patient);
-  const bool is_limited = !roles::may_prescribe(context_.step(), call.caller);
+  const bool is_limited = is_own_doctor ? !roles::may_prescribe(context_.step(), call.caller)
+                                        : !roles::is_listed_as_prescriber(context_.step(), employer, call.caller);
   const auto body_of = [this, uploads](std::size_t i) -> Checked<RecordBody> {
     if (uploads[i].size > roles::largest_note) return reject(Reject::profession_limit);
     TRY(RecordBody body, context_.read_whole(uploads[i].body, {}, {}));
@@ -225,10 +257,10 @@ void RecordDeliveries::check(const RecordCall& call, roles::Deliver delivery, st
   };
   using Factors = std::vector<Secret<Scalar>>;
   context_.work(
-      [this, visit = *visit, delivery, batch, is_limited, body_of](RecordContext::Worker& own) -> Checked<Factors> {
-        const VerificationKey self = context_.keys().keys.signing.verification_key();
-        TRY_VOID(verify_licence(context_.ppub(), self, delivery.licence, context_.now()));
-        if (!own.verifier.invalid_groups(self.identity, {&delivery.group, 1}, own.random).empty()) return reject(Reject::aggregate_invalid);
+      [this, visit = *visit, issuer = *issuer, delivery, batch, is_limited, body_of](RecordContext::Worker& own) -> Checked<Factors> {
+        TRY_VOID(verify_licence(context_.ppub(), issuer, delivery.licence, context_.now()));
+        if (!own.verifier.invalid_groups(context_.self(), {&delivery.group, 1}, own.random).empty())
+          return reject(Reject::aggregate_invalid);
         if (is_limited) TRY_VOID(roles::check_without_prescribing(delivery, body_of));
         const auto n = static_cast<std::uint32_t>(delivery.records.items.size());
         return encryption_factors(visit->agreement.factors(), batch, n);
@@ -242,8 +274,10 @@ void RecordDeliveries::check(const RecordCall& call, roles::Deliver delivery, st
 void RecordDeliveries::take(const RecordCall& call, const roles::Deliver& delivery, const std::vector<roles::UploadedRecord>& uploads,
                             std::uint32_t batch, std::vector<Secret<Scalar>> factors) {
   roles::WriteSet step = context_.step();
+  // The emergency may have ended while the signatures were verified.
+  if (const auto admitted = admit_author(step, call.caller, delivery); !admitted) return give_back(call, delivery, admitted.error());
   // Exclusive work is by patient, slots by doctor: another patient's may have come first.
-  const auto answer = roles::take_delivery(step, delivery, uploads, batch, std::move(factors));
+  const auto answer = roles::take_delivery(step, context_.self(), delivery, uploads, batch, std::move(factors));
   if (!answer) return give_back(call, delivery, answer.error());
   for (const auto& one : delivery.records.items) arriving_.erase({call.caller, one.upload});
   context_.write(step, [this, call, answer = *answer] {

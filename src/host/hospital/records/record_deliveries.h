@@ -1,4 +1,4 @@
-// Takes records into a hospital: from its doctors, and from a hospital that closes, which hands them over.
+// Takes records into a hospital: from its doctors, from any doctor in an emergency, and from a hospital that closes, which hands them over.
 #pragma once
 
 #include "host/hospital/mail/record_letters.h"
@@ -47,9 +47,15 @@ class RecordDeliveries {
   static constexpr std::size_t most_open = 64;  // of these: what is not whole holds a descriptor
   static constexpr std::size_t most_of_patient = 4;
 
-  // Errors: Reject::hospital_busy; for a patient also document_size, document_type.
+  // Errors: Reject::hospital_busy; for a patient also document_size, document_type; as uploads_allowed().
   [[nodiscard]] Checked<void> begin(const UploadId& id, const roles::Upload& first);
-  [[nodiscard]] bool may_begin(const Identity& doctor) const;
+  // Returns how many uploads the caller may have here, if one of this size is allowed at all.
+  // Errors: as employer_of(); for another hospital's doctor also Reject::caller_other without an emergency, and too_long.
+  [[nodiscard]] Checked<std::size_t> uploads_allowed(const Identity& caller, std::uint64_t size) const;
+  [[nodiscard]] bool may_begin(const Identity& uploader, std::size_t most) const;
+  // Checks the author's standing and right to write. It counts the records of another hospital's doctor in the step.
+  // Errors: as employer_of() and count_emergency_writes(); Reject::sup_behind.
+  [[nodiscard]] Checked<void> admit_author(roles::WriteSet& step, const Identity& author, const roles::Deliver& delivery) const;
   void append(const RecordCall& call, const std::shared_ptr<Arriving>& arriving, roles::Upload upload);
   // All its bytes are here: they become durable.
   void finish(const RecordCall& call, const std::shared_ptr<Arriving>& arriving);
@@ -57,7 +63,7 @@ class RecordDeliveries {
   [[nodiscard]] Checked<roles::AskedHold> read_hold(const Arriving& arriving, const Bytes32& id) const;
   // It is to come again, from its beginning.
   void give_up(const RecordCall& call, const std::shared_ptr<Arriving>& arriving, Reject reason);
-  void check(const RecordCall& call, roles::Deliver delivery, std::vector<roles::UploadedRecord> uploads);
+  void check(const RecordCall& call, const Identity& employer, roles::Deliver delivery, std::vector<roles::UploadedRecord> uploads);
   void take(const RecordCall& call, const roles::Deliver& delivery, const std::vector<roles::UploadedRecord>& uploads, std::uint32_t batch,
             std::vector<Secret<Scalar>> factors);
   // Its uploads are free for another delivery.

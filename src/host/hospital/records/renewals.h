@@ -10,6 +10,7 @@ class RecordRenewals {
   explicit RecordRenewals(RecordContext& context) : context_(context) {}
 
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::OfferLicence& offer);
+  [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::AskRenewals& ask);
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::SignAgain& request);
 
  private:

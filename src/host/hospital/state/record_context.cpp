@@ -248,6 +248,13 @@ Checked<void> RecordContext::check_own_doctor(const Identity& caller) const {
   return {};
 }
 
+Checked<Identity> RecordContext::employer_of(const Identity& doctor) const {
+  const auto account = chains_.sup().account(doctor);
+  if (doctor.role != Role::doctor || !account) return reject(Reject::caller_other);
+  if (chains_.sup().is_revoked(account->hospital, doctor)) return reject(Reject::doctor_revoked);
+  return account->hospital;
+}
+
 Checked<std::shared_ptr<const roles::Visit>> RecordContext::visit_of(const Identity& patient) {
   if (const auto found = visits_.find(patient); found != visits_.end()) return found->second;
   if (step().get(roles::ended_agreements, patient)) return reject(Reject::visit_unknown);

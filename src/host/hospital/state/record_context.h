@@ -317,6 +317,8 @@ class RecordContext {
   // The caller is a doctor of this hospital, and not revoked. Reject::caller_other, doctor_revoked.
   [[nodiscard]] Checked<void> check_own_doctor(const Identity& caller) const;
   [[nodiscard]] sup::Seated seated() const;
+  // Returns the hospital that a doctor's account names. Errors: Reject::caller_other, doctor_revoked.
+  [[nodiscard]] Checked<Identity> employer_of(const Identity& doctor) const;
   [[nodiscard]] bool is_seated(const Identity& hospital) const;
   // A patient's visit, once it is active: decoding one takes as long as a pairing, so those used last are kept. Reject::visit_unknown.
   [[nodiscard]] Checked<std::shared_ptr<const roles::Visit>> visit_of(const Identity& patient);

@@ -207,9 +207,10 @@ class BasisBuilder {
 
   void add_undelivered(const Identity& home) {
     for (const Written& one : written_for(view_, patient_)) {
-      if (one.record.place || held_.contains({home, one.htxm})) continue;
+      const Identity& hospital = one.record.hospital(home);
+      if (one.record.place || held_.contains({hospital, one.htxm})) continue;
       ReadableRow made{written_row(view_, patient_, one.htxm, one.record), false, true};
-      made.row.key = {patient_, home, {UINT32_MAX, 1}};
+      made.row.key = {patient_, hospital, {UINT32_MAX, 1}};
       basis_.records.push_back(std::move(made));
     }
   }

@@ -258,11 +258,12 @@ CatalogueQuery next_query(const Right& right, Extent extent) {
   for (const auto& [place, htxm] : right.listing.missing.items) {
     if (query.missing.items.size() < CatalogueQuery::most_missing) query.missing.items.push_back(htxm);
   }
-  if (right.kind == RightKind::authorship) query.shown = AuthorRight{right.key.patient};
+  if (right.kind == RightKind::authorship && !right.is_outside_authorship()) query.shown = AuthorRight{right.key.patient};
   return query;
 }
 
 Checked<ShownRight> show_right(const WriteSet& view, const DoctorSelf& self, const Right& right, Time now, Rng& rng) {
+  if (right.is_outside_authorship()) return reject(Reject::caller_other);
   if (right.kind == RightKind::authorship) return AuthorRight{right.key.patient};
   if (right.kind == RightKind::grant) {
     const Grant grant = view.get(doctor_grants, right.grant.id).value().content.grant;

@@ -3,6 +3,8 @@
 // whole delivery before anything of it leaves. So what was begun is delivered as it was signed, however often it takes.
 #pragma once
 
+#include <set>
+
 #include "core/crypto/one_time_string.h"
 #include "core/roles/doctor/session/doctor.h"
 #include "core/roles/doctor/session/doctor_tables.h"
@@ -25,10 +27,23 @@ struct RecordDraft {
   }
 };
 
+// Says where a delivery goes that was signed in an emergency. Any hospital that accepts the emergency may take it instead.
+struct EmergencyRoute {
+  Identity hospital;  // for which it is signed
+  bool is_unanswered = false;  // That hospital was sent the delivery, and may have stored it.
+
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.is_unanswered); }
+};
+
 // A delivery that is signed, and not known to be taken by the hospital.
 struct PendingDelivery {
   Deliver deliver;
   List<RecordDraft, 4096, 1> drafts;  // in the order of the delivery's records
+  std::optional<EmergencyRoute> route{};  // is stored in a table of its own; without it, the delivery goes to the doctor's hospital
+
+  [[nodiscard]] const Identity& hospital(const DoctorSelf& self) const { return route ? route->hospital : self.hospital(); }
+  [[nodiscard]] std::vector<TransactionHash> hashes(const DoctorSelf& self) const;
+  [[nodiscard]] std::span<const RecordNote> notes() const;
 
   // The notes stand last, since release 0.1.0 kept deliveries without them.
   static auto fields(auto& self, auto visit) {
@@ -41,6 +56,9 @@ struct PendingDelivery {
 inline constexpr Table<Byte, SlotMark> doctor_slots{doctor_table::doctor_slots};  // one, under 0
 inline constexpr Table<Bytes32, PendingDelivery> doctor_deliveries{doctor_table::doctor_deliveries};  // by what was signed
 
+// By hospital and htxM: when a record was written that another hospital stores, until it is final on MED.
+inline constexpr Table<std::pair<Identity, TransactionHash>, Time> unpublished_outside{doctor_table::unpublished_outside};
+
 // Draws an upload's id and a salt for a record, whose bytes hash() hashes under that salt.
 [[nodiscard]] RecordDraft draft_record(const std::function<Bytes32(const Bytes32& salt)>& hash, Rng& rng);
 
@@ -48,14 +66,20 @@ inline constexpr Table<Bytes32, PendingDelivery> doctor_deliveries{doctor_table:
 // SlotLedger::persisted() was told so.
 [[nodiscard]] Checked<std::optional<ReservedSlot>> reserve_slot(WriteSet& step, SlotLedger& ledger, Time now, Time newest_sblock);
 
-// Signs the delivery of these drafts to the doctor's own hospital, and keeps it until forget_delivery().
+// Signs the delivery of these drafts to the route's hospital, or else to the doctor's own, and keeps it until forget_delivery().
 // REQUIRES: 1 to 4,096 drafts; no notes, or one for each draft.
 [[nodiscard]] PendingDelivery sign_delivery(WriteSet& step, const DoctorSelf& self, const Identity& patient,
                                             std::vector<RecordDraft> drafts, ReservedSlot slot, Time now, Rng& rng,
-                                            std::vector<RecordNote> notes = {});
+                                            std::vector<RecordNote> notes = {}, std::optional<EmergencyRoute> route = {});
 // Signs the same records under another slot and the doctor's licence of now, and keeps this delivery in place of the one before. The records'
 // hashes do not change. REQUIRES: the hospital refused the one before.
 [[nodiscard]] PendingDelivery sign_again(WriteSet& step, const DoctorSelf& self, PendingDelivery before, ReservedSlot slot, Rng& rng);
+// Does the same for another route. Another hospital gives the records other hashes, under which they are remembered from now on.
+// REQUIRES: no hospital has stored the one before.
+[[nodiscard]] PendingDelivery reroute(WriteSet& step, const DoctorSelf& self, const PendingDelivery& before,
+                                      std::optional<EmergencyRoute> route, ReservedSlot slot, Rng& rng);
+// Notes whether the route's hospital may have stored the delivery. REQUIRES: it has a route.
+void note_unanswered(WriteSet& step, PendingDelivery& delivery, bool is_unanswered);
 [[nodiscard]] std::vector<PendingDelivery> pending_deliveries(const WriteSet& step);
 // Drops a delivery that the hospital has, or will never take.
 void forget_delivery(WriteSet& step, const DoctorSelf& self, const PendingDelivery& delivery);
@@ -68,6 +92,8 @@ enum class RefusedDelivery : std::uint8_t {
   is_over,  // It will never be taken, and nothing of it is in the chart.
 };
 [[nodiscard]] RefusedDelivery meaning_of(const Refusal& refusal);
+// Says whether a refusal concerns only this hospital or this emergency, so that another one may still take the records.
+[[nodiscard]] bool leaves_other_routes(const Refusal& refusal);
 
 // What a doctor has written, as his agent remembers it: so that a record is written once, and can be corrected and
 // withdrawn later.
@@ -78,9 +104,11 @@ struct WrittenRecord {
   std::optional<TransactionHash> replaces;
   bool withdraws = false;
   std::optional<RecordPlace> place;  // none until the hospital has the record
+  Tail<Identity> outside{};  // the hospital for which it is signed, unless that is the doctor's own
 
+  [[nodiscard]] const Identity& hospital(const Identity& home) const { return outside.value ? *outside.value : home; }
   static auto fields(auto& self, auto visit) {
-    return visit(self.digest, self.written, self.title, self.replaces, self.withdraws, self.place);
+    return visit(self.digest, self.written, self.title, self.replaces, self.withdraws, self.place, self.outside);
   }
 };
 
@@ -115,6 +143,8 @@ struct Written {
 };
 // Lists what was written for a patient: what was delivered by place, then what waits.
 [[nodiscard]] std::vector<Written> written_for(const WriteSet& step, const Identity& patient);
+// Lists the patients for whom anything was written. An emergency brings no card, so the doctor has not met all of them.
+[[nodiscard]] std::set<Identity> patients_written_for(const WriteSet& step);
 
 // WrittenIndex answers questions about such a list without searching it. Each answer is null if there is no such record.
 class WrittenIndex {

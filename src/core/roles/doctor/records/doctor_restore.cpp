@@ -27,6 +27,8 @@ void rebuild_catalogue(WriteSet& step, const DoctorSelf& self) {
   const auto state = is_restored ? std::nullopt : std::optional(ItemState::current);
   for (const Identity& patient : met_among(step, {})) {
     if (is_restored) agent::add_authorship(step, self.licence.licence, patient);
+  }
+  for (const Identity& patient : patients_written_for(step)) {
     for (const Written& one : written_for(step, patient)) {
       if (one.record.place) agent::add_written(step, self.licence.licence, patient, one.htxm, one.record, state);
     }

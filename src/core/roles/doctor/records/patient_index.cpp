@@ -73,7 +73,7 @@ void complete_patient_index(WriteSet& step, Rng& rng) {
   std::vector<agent::RowKey> records;
   step.for_each_under(agent::reader_rows, {}, [&](const agent::RowKey& key, const agent::Row& /*row*/) { records.push_back(key); });
   for (const auto& [patient, hospital, place] : records) index_number(step, served_record_id(patient, hospital, place), patient);
-  for (const Identity& patient : met_among(step, {})) {
+  for (const Identity& patient : patients_written_for(step)) {
     for (const Written& one : written_for(step, patient)) index_written(step, patient, one.htxm);
   }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/crypto/primitives/hash.h"
 #include "core/roles/doctor/records/catalogue_grants.h"
 #include "core/roles/doctor/records/chart_looks.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
@@ -56,6 +57,19 @@ void prune_row(WriteSet& step, Row row, const std::set<RightId>& over, const std
   // The others still say that a consent has ended, or that the record has.
   if (covers.empty() && !row.was_granted && !row.has_ended()) return step.erase(reader_rows, row.key);
   step.put(reader_rows, row.key, row);
+}
+
+// Another hospital than the author's gives its author no catalogue, so it is asked what became of each record, as one of an earlier
+// release is (older_hospitals.h).
+RightKey add_authorship_at(WriteSet& step, const Licence& author, const Identity& patient, const Identity& hospital) {
+  Right right{{patient, hospital, author_right_id(patient, author.doctor)}, RightKind::authorship};
+  right.is_used = true;
+  if (hospital != author.hospital) {
+    right.subject = hash({encode(author.hospital)});
+    right.listing.is_older = true;
+  }
+  if (!step.get(reader_rights, right.key)) put_right(step, right);
+  return right.key;
 }
 
 void note_ended_consent(WriteSet& step, Right right, Time now) {
@@ -206,10 +220,7 @@ void cover_if_chosen(Row& row, const Right& grant, std::span<const RecordPlace> 
 }
 
 RightKey add_authorship(WriteSet& step, const Licence& author, const Identity& patient) {
-  Right right{{patient, author.hospital, author_right_id(patient, author.doctor)}, RightKind::authorship};
-  right.is_used = true;
-  if (!step.get(reader_rights, right.key)) put_right(step, right);
-  return right.key;
+  return add_authorship_at(step, author, patient, author.hospital);
 }
 
 Row written_row(const WriteSet& view, const Identity& patient, const TransactionHash& htxm, const WrittenRecord& record) {
@@ -224,7 +235,8 @@ Row written_row(const WriteSet& view, const Identity& patient, const Transaction
 
 void add_written(WriteSet& step, const Licence& author, const Identity& patient, const TransactionHash& htxm, const WrittenRecord& record,
                  std::optional<ItemState> state) {
-  Right right = step.get(reader_rights, add_authorship(step, author, patient)).value();
+  const Identity& hospital = record.hospital(author.hospital);
+  Right right = step.get(reader_rights, add_authorship_at(step, author, patient, hospital)).value();
   right.listing.expects_records = true;
   put_right(step, right);
   const Row known = row_at(step, right.key, record.place.value(), record.written);
@@ -234,7 +246,7 @@ void add_written(WriteSet& step, const Licence& author, const Identity& patient,
   row.cover(right.key.id);
   store_row(step, row);  // It is no news to its author.
   const auto replaced = record.replaces ? step.get(written_records, {patient, *record.replaces}) : std::nullopt;
-  if (auto ended = replaced && replaced->place ? step.get(reader_rows, {patient, author.hospital, *replaced->place}) : std::nullopt) {
+  if (auto ended = replaced && replaced->place ? step.get(reader_rows, {patient, hospital, *replaced->place}) : std::nullopt) {
     ended->take_state(record.withdraws ? ItemState::withdrawn : ItemState::corrected);
     store_row(step, *ended);
   }

@@ -86,7 +86,7 @@ struct Listing {
 struct Right {
   RightKey key{};
   RightKind kind = RightKind::grant;
-  Bytes32 subject{};  // H(policy), or htxU
+  Bytes32 subject{};  // H(policy), or htxU; for an author at another hospital, the hash of their own
   Time from{};
   Time until{UINT64_MAX};
   GrantFacts grant{};
@@ -101,6 +101,8 @@ struct Right {
   std::optional<std::uint64_t> newer{};  // the listed records that an emergency's index lacks, if all of it was read
   IndexState index = IndexState::whole;
 
+  // Says whether it stands for what the doctor wrote in an emergency at another hospital.
+  [[nodiscard]] bool is_outside_authorship() const { return kind == RightKind::authorship && subject != Bytes32{}; }
   // Says whether its records are fetched only when the doctor asks for them.
   [[nodiscard]] bool has_cost() const {
     return kind == RightKind::emergency || (kind == RightKind::grant && grant.topics == 0 && !grant.is_team);

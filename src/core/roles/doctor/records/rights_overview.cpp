@@ -4,6 +4,7 @@ namespace caduceus::roles::agent {
 namespace {
 
 bool is_listed_seldom(const Right& right) {
+  if (right.is_outside_authorship()) return true;
   if (right.kind == RightKind::authorship) return right.listing.refusal || right.listing.contact != Contact::failed;
   return is_refused_as_forged(right) || right.listing.is_suspended;
 }

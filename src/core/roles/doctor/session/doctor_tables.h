@@ -11,6 +11,8 @@
   X(42, doctor_patients, backed_up)                                                     \
   X(43, doctor_slots, backed_up)                                                        \
   X(44, doctor_deliveries, backed_up)                                                   \
+  X(70, emergency_routes, backed_up)                                                    \
+  X(71, unpublished_outside, backed_up)                                                 \
   X(45, doctor_agreements, backed_up)                                                   \
   X(46, doctor_questions, backed_up)                                                    \
   X(47, doctor_grants, backed_up)                                                       \

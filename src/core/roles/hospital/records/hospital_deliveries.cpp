@@ -43,7 +43,7 @@ Checked<void> check_delivery(const DeliveryTerms& terms, const Identity& caller,
   const RecordGroup& group = delivery.group.group;
   const Licence& licence = delivery.licence.licence;
   if (group.doctor != caller || origin_of(caller) != RecordOrigin::doctor) return reject(Reject::caller_other);
-  if (licence.doctor != caller || licence.hospital != terms.hospital) return reject(Reject::request_licence);
+  if (licence.doctor != caller || licence.hospital != terms.employer) return reject(Reject::request_licence);
   if (licence.device != group.slot.device()) return reject(Reject::slot_device);
   if (!is_timely(group.slot.epoch, now, terms.epoch_length)) return reject(Reject::slot_epoch);
   const auto& lines = group.records.items;
@@ -126,13 +126,13 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
   return {batch, n};
 }
 
-Checked<Delivered> take_delivery(WriteSet& step, const Deliver& delivery, std::span<const UploadedRecord> uploads, std::uint32_t batch,
-                                 std::vector<Secret<Scalar>> factors) {
+Checked<Delivered> take_delivery(WriteSet& step, const Identity& hospital, const Deliver& delivery, std::span<const UploadedRecord> uploads,
+                                 std::uint32_t batch, std::vector<Secret<Scalar>> factors) {
   const RecordGroup& group = delivery.group.group;
   const auto& lines = group.records.items;
   TRY(const auto before, delivered_before(step, delivery));
   if (before) return *before;
-  TRY_VOID(check_new(step, delivery.licence.licence.hospital, group));
+  TRY_VOID(check_new(step, hospital, group));
   TRY_VOID(check_notes(step, delivery));
   CHECK(batch == next_batch(step, delivery.patient) && factors.size() == lines.size() && uploads.size() == lines.size());
   std::vector<IncomingRecord> records;
@@ -142,8 +142,7 @@ Checked<Delivered> take_delivery(WriteSet& step, const Deliver& delivery, std::s
     records.push_back({uploads[i], lines[i].written, words.title, words.media_type});
     if (delivery.notes.value) records.back().note = delivery.notes.value->items[i];
   }
-  const Delivered answer =
-      store_batch(step, {delivery.patient, group.doctor, delivery.licence.licence.hospital}, records, std::move(factors));
+  const Delivered answer = store_batch(step, {delivery.patient, group.doctor, hospital}, records, std::move(factors));
   step.put(taken_deliveries, key_of(delivery), {delivery_hash(delivery), answer});
   queue_group(step, delivery.group);
   return answer;

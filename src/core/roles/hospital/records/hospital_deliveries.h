@@ -56,7 +56,7 @@ struct Doubt {
 // words belong together.
 // Errors: caller_other, request_licence, slot_device, slot_epoch, delivery_records.
 struct DeliveryTerms {
-  Identity hospital;
+  Identity employer;  // the hospital that the caller's account names
   std::uint64_t epoch_length = 600'000;  // ms
 };
 [[nodiscard]] Checked<void> check_delivery(const DeliveryTerms& terms, const Identity& caller, const Deliver& delivery,
@@ -94,8 +94,9 @@ Delivered store_batch(WriteSet& step, const BatchParties& parties, std::span<con
 // have been taken while this one was verified, so what depends on the tables is checked again.
 // REQUIRES: its signature and licence were verified; `batch` is next_batch(), and `factors` are those of that batch.
 // Errors: those of delivered_before(), check_new() and check_notes(); nothing is written then.
-[[nodiscard]] Checked<Delivered> take_delivery(WriteSet& step, const Deliver& delivery, std::span<const UploadedRecord> uploads,
-                                               std::uint32_t batch, std::vector<Secret<Scalar>> factors);
+[[nodiscard]] Checked<Delivered> take_delivery(WriteSet& step, const Identity& hospital, const Deliver& delivery,
+                                               std::span<const UploadedRecord> uploads, std::uint32_t batch,
+                                               std::vector<Secret<Scalar>> factors);
 
 // Table 93 has the hospitals whose records this one has agreed to keep.
 inline constexpr Table<Identity, Byte> taken_over{hospital_table::taken_over};

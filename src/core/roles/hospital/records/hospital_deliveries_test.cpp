@@ -17,7 +17,8 @@ struct HospitalNotes : testing::Test, HospitalTables {
     made.notes.value = {{notes}};
     WriteSet writes(tables);
     const std::uint32_t batch = next_batch(writes, made.patient);
-    auto taken = take_delivery(writes, made, uploads, batch, must(encryption_factors(hospital_side.factors(), batch, 1)));
+    auto taken = take_delivery(writes, made.licence.licence.hospital, made, uploads, batch,
+                               must(encryption_factors(hospital_side.factors(), batch, 1)));
     if (taken) tables.apply(writes);
     return taken;
   }

@@ -2,7 +2,6 @@
 
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/records/hospital_publishing.h"
-#include "core/roles/hospital/state/plain_handlers.h"
 
 namespace caduceus::roles {
 
@@ -26,10 +25,6 @@ Checked<void> take_new_signature(WriteSet& step, const LateGroup& late, std::uin
   step.erase(lost_groups, late.number);
   queue_group(step, late.group);
   return {};
-}
-
-Checked<Renewals> handle(const RequestContext& context, const AskRenewals& request) {
-  return renewals_for(context.step, context.caller, request);
 }
 
 }  // namespace caduceus::roles

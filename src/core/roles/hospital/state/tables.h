@@ -89,6 +89,7 @@
   X(114, excluded_subjects, backed_up)         \
   X(115, erased_records, backed_up)            \
   X(116, listed_emergencies, backed_up)        \
+  X(99, emergency_writes, backed_up)           \
   X(117, identifier_systems, backed_up)        \
   X(118, numbers_by_holder, backed_up)         \
   X(119, holders_by_number, backed_up)         \
