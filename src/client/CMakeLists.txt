@@ -90,7 +90,7 @@ caduceus_library(doctor_client
           doctor/delivery/emergency_routes.h
           doctor/records/stored_copies.h doctor/session/record_copies.h doctor/emergency/reason_input.h doctor/chart/grant_givers.h
           doctor/chart/chart_coverage.h doctor/chart/chart_refresh.h doctor/patients/care_team.h doctor/emergency/emergency_case.h
-          doctor/records/older_hospital_client.h
+          doctor/records/older_hospital_client.h doctor/records/excerpt_client.h doctor/records/case_upkeep.h
   SOURCES doctor/session/access_tokens.cpp doctor/patients/card_input.cpp doctor/consent/doctor_ask.cpp doctor/emergency/doctor_backing.cpp
           doctor/delivery/doctor_delivery.cpp doctor/emergency/doctor_emergency.cpp doctor/consent/doctor_fetch.cpp
           doctor/session/doctor_folder.cpp doctor/consent/doctor_grants.cpp doctor/emergency/doctor_matching.cpp
@@ -109,7 +109,7 @@ caduceus_library(doctor_client
           doctor/records/older_hospital_client.cpp doctor/delivery/hospital_renewals.cpp doctor/records/stored_copies.cpp
           doctor/session/record_copies.cpp doctor/emergency/patient_lookup.cpp doctor/emergency/reason_input.cpp
           doctor/chart/grant_givers.cpp doctor/patients/link_check.cpp doctor/chart/chart_commands.cpp doctor/records/doctor_reading.cpp
-          doctor/token_commands.cpp
+          doctor/token_commands.cpp doctor/records/excerpt_client.cpp doctor/records/case_upkeep.cpp
   USES operation scan_client directory_client doctor_roles formats nlohmann_json::nlohmann_json)
 
 caduceus_library(hospital_client

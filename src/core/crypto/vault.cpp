@@ -28,10 +28,6 @@ SecretKey slot_key(const Keyslot& slot, std::span<const ByteView> extracted) {
   return derive_key(KeyHash::h6, "vault-key", std::span<const ByteView>(parts));
 }
 
-SecretKey entry_key(const VaultKey& vault, const ByteArray<16>& id) {
-  return derive_key(KeyHash::hsk, "index-entry", {vault.expose(), id});
-}
-
 SecretBytes entry_place(const Bytes32& index_key, const ByteArray<16>& id, std::uint32_t version) {
   return sequence({id, index_key, big_endian(version)});
 }
@@ -99,6 +95,10 @@ Checked<VaultKey> open_keyslot(const Keyslot& slot, std::span<const SecretKey> e
   return vault;
 }
 
+SecretKey entry_key(const VaultKey& vault, const ByteArray<16>& id) {
+  return derive_key(KeyHash::hsk, "index-entry", {vault.expose(), id});
+}
+
 SealedEntry seal_entry(const VaultKey& vault, const Bytes32& index_key, const ByteArray<16>& id, std::uint32_t version,
                        const IndexEntry& entry, Rng& rng) {
   SecretBytes plain = encode_secret(entry);
@@ -108,8 +108,12 @@ SealedEntry seal_entry(const VaultKey& vault, const Bytes32& index_key, const By
 }
 
 Checked<IndexEntry> open_entry(const VaultKey& vault, const Bytes32& index_key, const SealedEntry& sealed) {
+  return open_entry_with(entry_key(vault, sealed.id), index_key, sealed);
+}
+
+Checked<IndexEntry> open_entry_with(const SecretKey& key, const Bytes32& index_key, const SealedEntry& sealed) {
   const SecretBytes place = entry_place(index_key, sealed.id, sealed.version);
-  TRY(const SecretBytes plain, open(entry_key(vault, sealed.id), place.expose(), sealed.sealed.value));
+  TRY(const SecretBytes plain, open(key, place.expose(), sealed.sealed.value));
   const ByteView bytes = plain.expose();
   // The padding hides the entry's length and keywords from who reads the chain, not from who opened the entry: only τ_j, which stands last,
   // stays secret here.

@@ -80,5 +80,9 @@ struct SealedEntry {
                                      const IndexEntry& entry, Rng& rng);
 // Errors: Reject::sealed_invalid, index_entry_padding, and decode()'s.
 [[nodiscard]] Checked<IndexEntry> open_entry(const VaultKey& vault, const Bytes32& index_key, const SealedEntry& sealed);
+// Returns the key of the entry with this id, which opens no other.
+[[nodiscard]] SecretKey entry_key(const VaultKey& vault, const ByteArray<16>& id);
+// Does what open_entry() does, with that key.
+[[nodiscard]] Checked<IndexEntry> open_entry_with(const SecretKey& key, const Bytes32& index_key, const SealedEntry& sealed);
 
 }  // namespace caduceus

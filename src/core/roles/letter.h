@@ -3,7 +3,7 @@
 // twice, late, or never; each reader takes it so.
 //
 //   doctor → patient    Hello, Confirm (§4, the doctor begins)     GrantQuestion, ScopedQuestion, AccessReport, TakesCatalogueGrants
-//   doctor → doctor     Referral, ReferralTaken (§6)               SealedHandover (§17)
+//   doctor → doctor     Referral, ReferralTaken (§6)               SealedHandover, SealedExcerptKeys (§17)
 //   patient → doctor    Reply, Ack                                 GrantCount, SealedGrant, SealedCatalogueGrant, GrantDenied, GrantEnded
 //   hospital → patient  RecordNotice, NotedRecord (§5)     SignedLogEntry (§6, §7)     ErasureReceipt     DisputeReply     ErrorReport
 //   hospital → doctor   CatalogueChanged (§17)     SignedStatuses (§5), which only hospitals up to 0.4.0 send
@@ -214,6 +214,11 @@ struct SealedHandover {
   SealedTo sealed;
   static auto fields(auto& self, auto visit) { return visit(self.sealed); }
 };
+// Holds the HandedKeys of such an emergency, and is sealed in the same way.
+struct SealedExcerptKeys {
+  SealedTo sealed;
+  static auto fields(auto& self, auto visit) { return visit(self.sealed); }
+};
 
 // Tells a doctor of a revocation, which the storing hospital may be unable to do.
 struct GrantEnded {
@@ -222,10 +227,10 @@ struct GrantEnded {
 };
 
 struct LetterContentKinds {
-  using Variant =
-      std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry, ErasureReceipt,
-                   DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount, Referral, ReferralTaken,
-                   ErrorReport, SealedCatalogueGrant, TakesCatalogueGrants, CatalogueChanged, SealedHandover, GrantEnded>;
+  using Variant = std::variant<Hello, Reply, Confirm, Ack, GrantQuestion, SealedGrant, GrantDenied, RecordNotice, SignedLogEntry,
+                               ErasureReceipt, DisputeReply, NotedRecord, SignedStatuses, AccessReport, ScopedQuestion, GrantCount,
+                               Referral, ReferralTaken, ErrorReport, SealedCatalogueGrant, TakesCatalogueGrants, CatalogueChanged,
+                               SealedHandover, GrantEnded, SealedExcerptKeys>;
 };
 using LetterContent = LargeVariant<LetterContentKinds>;
 
@@ -238,6 +243,10 @@ struct Letter {
 
   static auto fields(auto& self, auto visit) { return visit(self.from, self.to, self.sent, self.content, self.signature); }
 };
+
+[[nodiscard]] inline bool is_of_handover(const Letter& letter) {
+  return std::holds_alternative<SealedHandover>(letter.content) || std::holds_alternative<SealedExcerptKeys>(letter.content);
+}
 
 // At most SealedTo::limit bytes in all (CHECK): every content's limits keep it below.
 [[nodiscard]] Envelope write_letter(const G1& ppub, const SigningKey& from, const Party& to, LetterContent content, Time now, Rng& rng);

@@ -3,6 +3,7 @@
 #include "client/doctor/chart/grant_givers.h"
 #include "client/doctor/delivery/hospital_renewals.h"
 #include "client/doctor/patients/care_team.h"
+#include "client/doctor/records/case_upkeep.h"
 #include "client/doctor/records/catalogue_client.h"
 #include "client/doctor/records/stored_copies.h"
 #include "client/doctor/session/employment.h"
@@ -29,6 +30,8 @@ class ChartRefresh {
   Result<void> one(const Identity& patient, RefreshDepth depth) {
     // A failure shows as the expired licence.
     if (session_.self().licence.licence.expires <= session_.now()) static_cast<void>(take_renewals(session_));
+    // A page must not wait for this, and the next round does it.
+    if (options_.extent == Extent::everything) TRY_VOID(tend_cases(session_, patient));
     if (depth == RefreshDepth::rights) return list(roles::agent::rights_of(session_.step(), patient), {});
     roles::WriteSet step = session_.step();
     roles::agent::add_authorship(step, session_.self().licence.licence, patient);
@@ -42,6 +45,7 @@ class ChartRefresh {
 
   Result<void> all(bool is_thorough) {
     options_.is_background = true;
+    TRY_VOID(tend_cases(session_, std::nullopt));
     std::vector<Identity> open = session_.open_charts.within(stays_open, session_.now());
     roles::WriteSet step = session_.step();
     for (const Identity& patient : open) {

@@ -133,7 +133,8 @@ clinical::Coverage coverage_with_case(const DoctorSession& session, const Identi
   const auto opened = case_of_chart(session.step(), patient, basis);
   if (!opened) return coverage;
   for (HospitalStanding& one : standings_of(session.step(), *opened, language, &session)) {
-    if (basis.emergency || one.finding.reason == clinical::SourceReason::emergency_ended)
+    const clinical::SourceReason reason = one.finding.reason;
+    if (basis.emergency || reason == clinical::SourceReason::emergency_ended || reason == clinical::SourceReason::emergency_barred)
       coverage.findings.push_back(std::move(one.finding));
   }
   return coverage;

@@ -11,11 +11,13 @@
 #include "client/doctor/emergency/reason_input.h"
 #include "client/doctor/import/emr_import.h"
 #include "client/doctor/records/case_lists.h"
+#include "client/doctor/records/case_upkeep.h"
 #include "client/doctor/records/fetched_records.h"
 #include "client/operation/chart_report.h"
 #include "client/operation/operation.h"
 #include "client/scan/touch_operation.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/select/topics.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "core/roles/grant_messages.h"
 
@@ -137,6 +139,16 @@ std::vector<CaseHospitalRow> hospitals_of(const DoctorSession& session, const ro
   return all;
 }
 
+// Names a record that only the index knows of by its topics.
+std::string title_or_topics(const DoctorSession& session, const CaseEntry& one) {
+  if (std::string title = one.title(); !title.empty()) return title;
+  const clinical::Formatter format(session.language());
+  clinical::Texts keys, names;
+  for (const auto& keyword : one.entry.keywords.items) keys.push_back(keyword.value);
+  for (const clinical::Topic topic : clinical::topics_in(clinical::topics_named(keys))) names.push_back(topic_name(format, topic));
+  return names.empty() ? session.say("A record without a title"_t) : session.say("A record without a title ({0})"_t, {format.list(names)});
+}
+
 CaseLists lists_of(const DoctorSession& session, const roles::EmergencyCase& opened, std::span<const CaseEntry> entries) {
   CaseLists lists{to_hex(opened.htxu()), {}, {}, hospitals_of(session, opened)};
   for (const roles::agent::Right& right : roles::agent::rights_of_case(session.step(), opened)) lists.unlisted += right.listing.coming();
@@ -149,7 +161,7 @@ CaseLists lists_of(const DoctorSession& session, const roles::EmergencyCase& ope
     }
     std::vector<std::string> keywords;
     for (const auto& keyword : entry.keywords.items) keywords.push_back(keyword.value);
-    const std::string title = roles::title_of(entry);
+    const std::string title = title_or_topics(session, one);
     lists.entries.push_back({entry.hospital.name.value, to_text(entry.place), to_hex(entry.htxm), title, day_in(title), std::move(keywords),
                              one.is_for_summary(), one.is_newer});
   }
@@ -173,9 +185,10 @@ void say_entries(const DoctorSession& session, const roles::EmergencyCase& opene
     report.say(session.say("Records left out because they were corrected or withdrawn: {0}."_t, {std::to_string(lists.ended.size())}));
   for (const CaseEntryRow& entry : lists.entries) {
     std::string others;
-    for (std::size_t i = 1; i < entry.keywords.size(); ++i) others += (others.empty() ? "" : "; ") + one_line(entry.keywords[i]);
-    const std::string first = entry.keywords.empty() ? "" : one_line(entry.keywords.front());
-    report.say("  " + entry.hospital + ":" + entry.place + "  " + first +
+    const bool has_title = !entry.keywords.empty() && entry.keywords.front() == entry.title;
+    for (std::size_t i = 1; has_title && i < entry.keywords.size(); ++i)
+      others += (others.empty() ? "" : "; ") + one_line(entry.keywords[i]);
+    report.say("  " + entry.hospital + ":" + entry.place + "  " + one_line(entry.title) +
                (entry.is_newer ? "  (" + session.say("newer than the index"_t) + ")" : ""));
     if (!others.empty()) report.say("      " + others);
   }
@@ -242,6 +255,8 @@ struct RefreshInput {
 Result<Reported<OpenedCase>> refresh_case(DoctorSession& session, const RefreshInput& input) {
   TRY(roles::EmergencyCase opened, case_named(session, input.of_case));
   TRY_VOID(check_may_read(session));
+  TRY_VOID(find_added_hospitals(session, opened));
+  opened = session.step().get(roles::doctor_cases, opened.htxu()).value();
   HospitalWatch none(session.chains(), {});
   return listed_case(session, opened, {.watch = &none, .extent = input.page.extent()});
 }
@@ -353,8 +368,11 @@ Result<Reported<CaseReading>> read_records(DoctorSession& session, const ReadInp
       std::ranges::any_of(roles::agent::rights_of_case(session.step(), opened), [](const auto& one) { return one.listing.waiting > 0; });
   const auto may_have_returned = [&] { return std::ranges::any_of(case_entries(session, opened), &CaseEntry::was_missed); };
   // A hospital gives marks only under a hand-over that it remembers, and a restore may have lost that.
-  if (opened.origin.value || (!input.page.is_set && (is_loading || may_have_returned())))
+  if (opened.origin.value || (!input.page.is_set && (is_loading || may_have_returned()))) {
     TRY_VOID(list_case(session, opened, {.extent = input.page.extent()}));
+  } else if (!input.page.is_set) {
+    TRY_VOID(refresh_case_excerpts(session, opened));
+  }
   TRY(const PlacesByHospital wanted, input.page.is_set ? Result<PlacesByHospital>() : choose(session, input, opened));
   TRY(const PinOptions pin, input.pin.confirming(session));
   recall_pin_key(session, opened.htxu(), pin);

@@ -100,8 +100,10 @@ class Matching {
     for (std::span<const Identity> rest = places; !rest.empty() && lacking_ < keepers().size();) {
       const std::size_t at_once = std::min(rest.size(), custody_.threshold());
       if (ask_for_slot(rest.first(at_once))) return true;
+      if (bars() >= custody_.threshold()) break;
       rest = rest.subspan(at_once);
     }
+    if (bars() > 0) return failure("emergency access"_t, Reject::emergency_barred);
     // A keeper remembers a slot that its blob store gave too late.
     for (int retry = 0; retry < most_retries && !busy_.empty(); ++retry) {
       const std::vector<Identity> again = std::exchange(busy_, {});
@@ -142,6 +144,12 @@ class Matching {
 
  private:
   [[nodiscard]] const std::vector<Identity>& keepers() const { return vault_.slot.holders.items; }
+
+  // Counts the hospitals that have refused the keyslot because the patient has reported this doctor.
+  [[nodiscard]] std::size_t bars() const {
+    const auto is_bar = [](const HolderTrouble& one) { return one.refusal.reason.value == name(Reject::emergency_barred); };
+    return static_cast<std::size_t>(std::ranges::count_if(unhelpful_, is_bar));
+  }
 
   // Whoever was silent when the slot was fetched, hangs, or lacks the committed request is asked last.
   [[nodiscard]] std::vector<Identity> order() const {
@@ -202,9 +210,14 @@ class Matching {
              std::cmp_greater_equal(std::ranges::count_if(opening.troubles(), says_so), custody_.threshold());
     };
     if (is_refused_as(Reject::card_cancelled)) return refuse_card(opening.troubles());
+    if (is_refused_as(Reject::emergency_barred)) return failure("emergency access"_t, Reject::emergency_barred);
+    if (is_refused_as(Reject::emergency_limit) && guess_.slot.lock.kind == ScanKind::card)
+      return failure(
+          "you have reached your daily limit of unlocks by emergency card, until midnight UTC; a colleague can still use the card: {0}"_t,
+          {in_words(opening.troubles())});
     if (is_refused_as(Reject::emergency_limit))
       return failure(
-          "the daily limit of emergency accesses for this patient, or for you, has been reached until midnight UTC; a doctor at another hospital can still open the index: {0}"_t,
+          "the daily limit of emergency accesses by fingerprint or scan has been reached for this patient, or for you, until midnight UTC; the emergency card still works, and a doctor at another hospital can still use a fingerprint: {0}"_t,
           {in_words(opening.troubles())});
     if (outcome.error() == Reject::holders_too_few)
       return failure(
@@ -342,6 +355,19 @@ Result<VaultOpening::CommittedGuess> proven_guess(DoctorSession& session, const 
   return guess;
 }
 
+Result<sup::Committed> back_finger_attempt(DoctorSession& session, HospitalWatch& watch, const EmergencyTerms& terms,
+                                           const PinOptions& pin) {
+  if (!roles::has_finger_attempt_left(session.step(), session.now()))
+    return failure(
+        "you have reached your daily limit of {0} searches and unlocks by fingerprint or scan, until midnight UTC; an emergency card still works, and a colleague can search or use a fingerprint (emergency_limit)"_t,
+        {std::to_string(roles::most_finger_attempts)});
+  TRY(sup::Committed committed, back(session, watch, terms, pin));
+  roles::WriteSet step = session.step();
+  roles::count_finger_attempt(step, session.now());
+  TRY_VOID(session.write(step));
+  return committed;
+}
+
 Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const WantedVault& wanted, const KnownVault& vault,
                                             const Bytes32& nonce) {
   roles::WriteSet begun = session.step();
@@ -349,7 +375,8 @@ Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const Wanted
       roles::begin_opening(begun, session.self(), wanted.patient, vault.account, wanted.reason, session.now(), nonce);
   TRY_VOID(session.write(begun));
   session.tell("asking your hospital to endorse the request"_t);
-  TRY(opened.committed, back(session, wanted.watch, opened.terms, wanted.pin));
+  const auto endorse = wanted.scan.lock.kind == ScanKind::card ? back : back_finger_attempt;
+  TRY(opened.committed, endorse(session, wanted.watch, opened.terms, wanted.pin));
   session.tell("recorded by the hospitals; opening the patient's index"_t);
   return opened;
 }

@@ -61,7 +61,7 @@ struct KnownVault {
 // an Argon2id, and the keyslot if MED still names it.
 // Failure: nobody has this identity; the patient has set up no emergency access.
 [[nodiscard]] Result<KnownVault> find_vault(DoctorSession& session, const Identity& patient, const KnownVault* before = nullptr);
-// Says what opens a vault, and keeps a keyslot of version 3 or 4 in it. Nothing is committed. Failure: no hospital gives the slot.
+// Says what opens a vault, and keeps a keyslot of version 3 or 4 in it. Nothing is committed. Failure: no hospital gives the slot, as after the patient has reported this doctor.
 [[nodiscard]] Result<std::vector<threshold::LockName>> locks_of(DoctorSession& session, HospitalWatch& watch, KnownVault& vault);
 // Makes a guess with its proof, and asks nobody. REQUIRES: the vault has its keyslot. Failure: it has no lock that the scan fits.
 [[nodiscard]] Result<roles::VaultOpening::CommittedGuess> proven_guess(DoctorSession& session, const KnownVault& vault,
@@ -77,6 +77,10 @@ struct OpenedVault {
 // refuses, too few holders take part.
 [[nodiscard]] Result<std::optional<OpenedVault>> open_by_matching(DoctorSession& session, const WantedVault& wanted,
                                                                   const KnownVault& vault, MatchingReport& report);
+
+// Does back() for a lookup, or for an unlock by anything but a card, and counts it. Failure: also, the day's attempts are used up.
+[[nodiscard]] Result<sup::Committed> back_finger_attempt(DoctorSession& session, HospitalWatch& watch, const EmergencyTerms& terms,
+                                                         const PinOptions& pin);
 
 // Has a case that was begun backed and committed. It is on disk before.
 [[nodiscard]] Result<roles::EmergencyCase> commit_opening(DoctorSession& session, const WantedVault& wanted, const KnownVault& vault,

@@ -1,12 +1,18 @@
 #include "client/doctor/emergency/emergency_case.h"
 
+#include <future>
+
 #include "client/doctor/emergency/doctor_matching.h"
 #include "client/doctor/emergency/emergency_handover.h"
 #include "client/doctor/emergency/index_reader.h"
 #include "client/doctor/emergency/prepared_unlock.h"
 #include "client/doctor/records/case_lists.h"
+#include "client/doctor/records/case_upkeep.h"
+#include "client/doctor/session/readable_records.h"
 #include "core/crypto/vault.h"
 #include "core/roles/doctor/chart/chart_basis.h"
+#include "core/roles/doctor/records/case_excerpts.h"
+#include "core/roles/doctor/records/catalogue_refresh.h"
 #include "core/roles/doctor/records/doctor_grants.h"
 #include "core/roles/emergency/vault_slots.h"
 
@@ -57,6 +63,31 @@ class CaseReader {
  public:
   CaseReader(DoctorSession& session, const roles::EmergencyCase& opened, const std::filesystem::path& out, const PinOptions& pin)
       : session_(session), opened_(opened), out_(out), pin_(pin) {}
+
+  // Reads those of the records that an excerpt has, which needs no endorsement. Returns the others.
+  Result<PlacesByHospital> read_from_excerpts(PlacesByHospital wanted) {
+    for (auto& [hospital, places] : wanted) TRY_VOID(read_from_excerpt(hospital, places));
+    return wanted;
+  }
+
+  // Turns to the excerpts of the hospitals that have fallen silent since they listed their records.
+  Result<void> fall_back_on_excerpts() {
+    PlacesByHospital unanswered;
+    for (const MissingRecord& one : reading_.missing) {
+      if (one.reason == MissingRecord::no_answer) unanswered[one.hospital].push_back(one.place);
+    }
+    std::erase_if(unanswered, [&](const auto& one) { return has_failed(one.first); });
+    if (unanswered.empty()) return {};
+    roles::WriteSet step = session_.step();
+    for (const auto& [hospital, places] : unanswered) roles::agent::note_failure(step, right_at(hospital));
+    TRY_VOID(session_.write(step));
+    TRY_VOID(refresh_case_excerpts(session_, opened_));
+    TRY_VOID(read_from_excerpts(std::move(unanswered)));
+    std::set<std::pair<Identity, RecordPlace>> here;
+    for (const FetchedRecord& one : reading_.records) here.emplace(one.hospital, one.file.place);
+    std::erase_if(reading_.missing, [&](const MissingRecord& one) { return here.contains({one.hospital, one.place}); });
+    return {};
+  }
 
   // Takes over only what the case has: nothing else can be asked for. Returns the groups of each page.
   std::vector<std::vector<Group>> paged(const PlacesByHospital& wanted) {
@@ -134,10 +165,14 @@ class CaseReader {
     std::erase_if(rights, [&](const roles::agent::Right& one) {
       const bool is_known = reading_.missing.empty() && !one.listing.is_older &&
                             (one.listing.is_loading() || distance(one.listing.as_of, session_.now()) < fresh_for);
-      return is_known || !answered_.contains(one.key) || one.listing.contact == roles::agent::Contact::failed;
+      if (!answered_.contains(one.key)) return true;
+      // The catalogue of a hospital that is back replaces its excerpt.
+      if (one.listing.contact == roles::agent::Contact::failed) return !roles::agent::excerpt_of(session_.step(), one.key).has_content;
+      return is_known;
     });
     // The chart names a hospital that does not answer.
     TRY_VOID(list_rights(session_, std::move(rights), {.extent = roles::agent::Extent::page}));
+    TRY_VOID(delete_barred_copies(session_, opened_));
     roles::WriteSet step = session_.step();
     for (MissingRecord& one : reading_.missing) {
       note_missing(step, one);
@@ -149,6 +184,43 @@ class CaseReader {
   }
 
  private:
+  // Removes the records that it has read from `places`.
+  Result<void> read_from_excerpt(const Identity& hospital, std::vector<RecordPlace>& places) {
+    const roles::agent::RightKey right = right_at(hospital);
+    if (roles::agent::records_in_excerpt(session_.step(), right).empty()) return {};
+    TRY_VOID(check_may_read(session_));
+    RecordsRequest request{opened_.patient, hospital, {}, {}, {}};
+    std::vector<roles::ExcerptRecord> records;
+    Group group{hospital, {}};
+    std::erase_if(places, [&](const RecordPlace& place) {
+      const roles::agent::Row row = roles::agent::row_at(session_.step(), right, place, {});
+      const roles::agent::Cover* const cover = row.find(right_);
+      const bool is_current =
+          row.htxm && !row.has_ended() && cover != nullptr && !cover->is_hidden && cover->standing < roles::agent::Standing::omitted;
+      auto record = is_current ? roles::agent::excerpt_record(session_.step(), right, *row.htxm) : std::nullopt;
+      if (!record) return false;
+      records.push_back(*std::move(record));
+      request.wanted.push_back({place, title_at(hospital, place), row.htxm});
+      group.places.push_back(place);
+      return true;
+    });
+    if (records.empty()) return {};
+    TRY(ReceivedRecords received, receive_from_excerpt(session_, request, records, out_));
+    roles::WriteSet step = session_.step();
+    roles::agent::note_read(step, right, received.files(), received.missed_places(), session_.now());
+    std::ranges::sort(group.places);
+    for (std::span<const RecordPlace> rest = group.places; !rest.empty();) {
+      const auto some = rest.first(std::min(rest.size(), most_records_at_once));
+      rest = rest.subspan(some.size());
+      note_access(step, {hospital, {some.begin(), some.end()}}, opened_.htxu());
+    }
+    reading_.add(std::move(received));
+    return session_.write(step);
+  }
+  [[nodiscard]] bool has_failed(const Identity& hospital) const {
+    const auto right = session_.step().get(roles::agent::reader_rights, right_at(hospital));
+    return !right || right->listing.contact == roles::agent::Contact::failed;
+  }
   void note_missing(roles::WriteSet& step, MissingRecord& one) const {
     roles::agent::Row row = roles::agent::row_at(step, right_at(one.hospital), one.place, {});
     if (row.find(right_) == nullptr) return;
@@ -161,12 +233,15 @@ class CaseReader {
   void note(roles::WriteSet& step, const Group& group, const TransactionHash& htxu, const ReceivedRecords& received) {
     const roles::agent::RightKey right = right_at(group.hospital);
     if ((received.answer && !received.is_cut) || received.is_refused_as_gone()) answered_.insert(right);
-    // A new keyslot ends the emergency at every hospital, which only their catalogues can confirm.
-    if (received.is_refused_as(Reject::emergency_marks)) {
+    // A new keyslot or a report ends the emergency at every hospital, which only their catalogues can confirm.
+    if (received.is_refused_as(Reject::emergency_marks) || received.is_refused_as(Reject::emergency_barred)) {
       for (const roles::agent::Right& one : roles::agent::rights_of_case(step, opened_)) answered_.insert(one.key);
     }
     if (!received.answer) return;
     roles::agent::note_read(step, right, received.files(), received.missed_places(), session_.now());
+    note_access(step, group, htxu);
+  }
+  void note_access(roles::WriteSet& step, const Group& group, const TransactionHash& htxu) const {
     roles::note_access(
         step, session_.now(),
         {roles::AccessKind::emergency, opened_.patient, group.hospital, {to_hex(htxu)}, {}, opened_.terms.reason, {group.places}, {}});
@@ -188,7 +263,7 @@ class CaseReader {
   }
   [[nodiscard]] std::string title_at(const Identity& hospital, const RecordPlace& place) const {
     const auto record = roles::agent::case_record(session_.step(), right_at(hospital), place);
-    return record ? roles::title_of(record->entry) : "";
+    return record ? record->title() : "";
   }
   [[nodiscard]] std::string name_of(const Identity& hospital, const RecordPlace& place) const {
     return session_.say("record {0} of {1}"_t, {to_text(place), hospital.name.value});
@@ -266,10 +341,12 @@ Result<Reading> read_wanted(DoctorSession& session, const roles::EmergencyCase& 
                             const std::filesystem::path& out, const PinOptions& pin, std::uint64_t fresh_for) {
   session.tell("asking the hospitals for the records"_t);
   CaseReader reader(session, opened, out, pin);
-  for (std::vector<Group>& page : reader.paged(wanted)) {
+  TRY(const PlacesByHospital others, reader.read_from_excerpts(wanted));
+  for (std::vector<Group>& page : reader.paged(others)) {
     reader.drop_hopeless(page);
     TRY_VOID(reader.read(page));
   }
+  TRY_VOID(reader.fall_back_on_excerpts());
   return std::move(reader).finish(fresh_for);
 }
 
@@ -279,9 +356,19 @@ struct CaseShare {
   std::vector<CaseEntry> page{};
   std::uint64_t loaded = 0;
   std::uint64_t wanted = 0;
+  bool is_from_excerpt = false;  // so the page does not have to wait for the hospital
 
-  [[nodiscard]] bool is_silent() const { return right.listing.contact == roles::agent::Contact::failed; }
+  [[nodiscard]] bool is_silent() const { return right.listing.contact == roles::agent::Contact::failed && !is_from_excerpt; }
 };
+
+// While a silent hospital's excerpt has unread records, the page has only those.
+void prefer_excerpt(const roles::WriteSet& view, CaseShare& share) {
+  if (!share.is_silent()) return;
+  const std::set<TransactionHash> here = roles::agent::records_in_excerpt(view, share.right.key);
+  const auto is_elsewhere = [&](const CaseEntry& one) { return !here.contains(one.entry.htxm); };
+  share.is_from_excerpt = !std::ranges::all_of(share.page, is_elsewhere);
+  if (share.is_from_excerpt) std::erase_if(share.page, is_elsewhere);
+}
 
 std::map<Identity, CaseShare> next_shares(const DoctorSession& session, const roles::EmergencyCase& opened) {
   std::map<Identity, CaseShare> shares;
@@ -300,6 +387,7 @@ std::map<Identity, CaseShare> next_shares(const DoctorSession& session, const ro
   bool has_more = session.unread_indexes.contains(opened.htxu());
   for (auto& [hospital, share] : shares) {
     share.wanted = share.page.size() + share.right.listing.coming();
+    prefer_excerpt(session.step(), share);
     roles::agent::keep_next_page(share.page, share.loaded);
     has_more = has_more || (!share.is_silent() && share.wanted > share.page.size());
   }
@@ -324,6 +412,7 @@ Result<OpenedVault> unlock_vault(DoctorSession& session, const WantedVault& want
 struct UnlockedIndex {
   roles::EmergencyCase opened;
   IndexReader index;
+  Bytes32 slot{};  // H(Keyslot)
 };
 
 // Unlocks this keyslot, and reads the first page of its index.
@@ -334,7 +423,7 @@ Result<UnlockedIndex> unlock_index(DoctorSession& session, const WantedVault& wa
   // The wallet deletes the entries of a replaced keyslot, so its index would look like that of a patient without records.
   if (index.named_slot().value_or(known.slot.slot) != known.slot.slot)
     return failure("the patient changed their emergency card or fingerprints during this unlock: open the records again"_t);
-  return UnlockedIndex{std::move(vault.opened), std::move(index)};
+  return UnlockedIndex{std::move(vault.opened), std::move(index), known.slot.slot};
 }
 
 // A change of the patient's locks may become final after the preparation or in the middle of an unlock, which then starts over with the new keyslot.
@@ -363,6 +452,8 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
   IndexReader& index = unlocked.index;
   roles::WriteSet change = session.step();
   change.put(roles::doctor_cases, opened.htxu(), opened);
+  change.put(roles::agent::case_keys, roles::agent::right_id_of(opened),
+             roles::agent::CaseKeys{unlocked.slot, {index.awaited_entries(opened)}});
   roles::agent::add_emergency(change, opened, index.seems_whole());
   roles::note_access(
       change, opened.terms.ts3,
@@ -373,7 +464,15 @@ Result<roles::EmergencyCase> open_case(DoctorSession& session, const WantedVault
   wanted.watch.wait_for(storing, answers_due);
   const ListingOptions options{
       .unreachable = wanted.watch.unreachable(opened.committed.value()), .watch = &wanted.watch, .extent = wanted.extent};
+  // An app loads pages, and leaves the notice to its next round. A command has no rounds.
+  auto notice = wanted.extent == roles::agent::Extent::everything ? HomeNotice::of(session, opened) : std::nullopt;
+  std::future<void> sent;
+  if (notice) sent = std::async(std::launch::async, [&, home = opened.terms.hospital] { notice->send(wanted.watch.lease(home).client); });
   TRY(report.unlisted, list_case(session, opened, options));
+  if (notice) {
+    sent.get();
+    TRY_VOID(notice->finish(session));
+  }
   TRY_VOID(keep_rest_of_index(session, opened, std::move(index)));
   const bool has_list = std::ranges::count(opened.linked(), roles::ListState::answered, &roles::CaseHospital::state) > 0;
   if (wanted.extent == roles::agent::Extent::everything || !has_list) TRY_VOID(read_rest_of_index(session, opened.htxu()));
@@ -393,6 +492,8 @@ Result<Reading> read_case_page(DoctorSession& session, const roles::EmergencyCas
   const bool is_first = std::ranges::none_of(rights, &roles::agent::Right::is_used);
   std::erase_if(rights, [](const roles::agent::Right& one) { return !one.is_used || !one.listing.is_loading(); });
   TRY_VOID(list_rights(session, std::move(rights), one_page));
+  const bool follows_unlock = is_first && distance(opened.terms.ts3, session.now()) < listed_by_unlock;
+  if (!follows_unlock) TRY_VOID(refresh_case_excerpts(session, opened));
   // The doctor's own hospital endorses every read. While it cannot be reached, only urgent records are tried without being asked for.
   const Identity& home = session.self().hospital();
   const auto can_endorse = [&] { return session.hospitals().reach(home).has_value(); };

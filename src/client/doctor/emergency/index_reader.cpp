@@ -47,6 +47,16 @@ Result<void> IndexReader::read_first(roles::EmergencyCase& opened) {
   return {};
 }
 
+std::vector<roles::agent::AwaitedEntry> IndexReader::awaited_entries(const roles::EmergencyCase& opened) const {
+  std::vector<roles::agent::AwaitedEntry> all;
+  for (const Identity& member : session_.chains().hospitals()) {
+    if (opened.find(member) != nullptr) continue;
+    const ByteArray<16> id = roles::hospital_entry_id(vault_, member);
+    all.push_back({member, id, entry_key(vault_, id)});
+  }
+  return all;
+}
+
 Result<std::vector<IndexEntry>> IndexReader::read_next() {
   constexpr std::uint32_t at_once = 1024;
   std::vector<roles::CaseHospital> none;
@@ -78,10 +88,7 @@ Result<std::vector<IndexEntry>> IndexReader::read(std::span<const Identity> hosp
     ++found_;
     auto entry = decode<SealedEntry>(*value).and_then([&](const SealedEntry& sealed) { return open_entry(vault_, index_, sealed); });
     if (i < hospitals.size()) {
-      if (!entry) continue;
-      linked.emplace_back().hospital = hospitals[i];
-      linked.back().token = std::move(entry->token);
-      if (entry->place == roles::unmoved_place) linked.back().set_unmoved();
+      if (entry) linked.push_back(roles::agent::case_hospital(hospitals[i], *std::move(entry)));
       continue;
     }
     last_found_ = first + i - hospitals.size();

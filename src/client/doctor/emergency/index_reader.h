@@ -2,7 +2,7 @@
 #pragma once
 
 #include "client/doctor/session/doctor_session.h"
-#include "core/roles/doctor/records/doctor_cases.h"
+#include "core/roles/doctor/records/case_records.h"
 #include "core/roles/doctor/records/paging.h"
 #include "core/roles/emergency/vault_slots.h"
 
@@ -16,6 +16,8 @@ class IndexReader {
 
   // Gives the case the hospitals' entries and the first page of records, mostly in one round trip.
   [[nodiscard]] Result<void> read_first(roles::EmergencyCase& opened);
+  // Returns the ids and keys of the entries that the case lacks of the present members.
+  [[nodiscard]] std::vector<roles::agent::AwaitedEntry> awaited_entries(const roles::EmergencyCase& opened) const;
   // Returns the records of the next ids. Gaps are entries that the patient deleted.
   [[nodiscard]] Result<std::vector<IndexEntry>> read_next();
 

@@ -63,7 +63,7 @@ class Lookup {
     const roles::EmergencyCase begun =
         roles::begin_opening(dropped, session_.self(), sought, sought, reason, session_.now(), session_.random());
     session_.tell("asking your hospital to endorse the request"_t);
-    TRY(const sup::Committed committed, back(session_, watch_, begun.terms, pin));
+    TRY(const sup::Committed committed, back_finger_attempt(session_, watch_, begun.terms, pin));
     const std::vector<Identity> members = session_.chains().hospitals();
     const std::size_t faults = session_.chains().committees().newest().committee->faults();
     const std::vector<Identity> ordered = watch_.ready_first(members, members.size() - faults, committed.height);

@@ -2,28 +2,56 @@
 
 #include <set>
 
+#include "client/doctor/records/excerpt_client.h"
+#include "client/doctor/records/stored_copies.h"
 #include "client/doctor/session/readable_records.h"
 #include "client/operation/chart_report.h"
 #include "client/words/messages.h"
 #include "core/base/shown_text.h"
+#include "core/roles/doctor/records/case_excerpts.h"
 
 namespace caduceus {
 namespace {
 
-bool is_named_as_file(const std::string& title) {
-  constexpr std::size_t longest_ending = 5;
-  const std::size_t dot = title.rfind('.');
-  const bool has_ending = dot != std::string::npos && title.size() - dot > 2 && title.size() - dot <= longest_ending;
-  return has_ending && std::ranges::all_of(title.substr(dot + 1), [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); });
+// Says whether the hospital, or else a holder of its excerpt, has refused the right for this reason.
+bool was_refused_as(const roles::WriteSet& view, const roles::agent::Right& right, Reject reason) {
+  const auto refusal = right.listing.is_suspended ? roles::agent::excerpt_of(view, right.key).refusal : right.listing.refusal;
+  return refusal && refusal->reason.value == name(reason);
 }
 
-std::optional<clinical::SourceReason> gap_of_new_keys(const roles::CaseHospital& hospital, const roles::agent::Right& right,
-                                                      std::span<const roles::agent::Right> all) {
-  if (right.listing.refusal && right.listing.refusal->reason.value == name(Reject::patient_moved)) return clinical::SourceReason::old_card;
+std::optional<clinical::SourceReason> gap_of_refusal(const roles::WriteSet& view, const roles::agent::Right& right) {
+  using clinical::SourceReason;
+  if (was_refused_as(view, right, Reject::emergency_barred)) return SourceReason::emergency_barred;
+  if (was_refused_as(view, right, Reject::patient_moved)) return SourceReason::old_card;
+  if (!right.listing.is_suspended) return std::nullopt;
+  return was_refused_as(view, right, Reject::patient_left) ? SourceReason::patient_left : SourceReason::emergency_ended;
+}
+
+struct Outage {
+  clinical::SourceReason reason = clinical::SourceReason::urgent_missing;
+  Time as_of{};
+  std::uint32_t left_out = 0;
+};
+
+// A hospital that fell silent after it had listed all of its records lacks only later ones, which the chart's coverage says.
+std::optional<Outage> outage_of(const roles::WriteSet& view, const roles::EmergencyCase& opened, const roles::agent::Right& right) {
+  if (!roles::agent::needs_excerpt(right)) return std::nullopt;
+  const roles::agent::CaseExcerpt excerpt = roles::agent::excerpt_of(view, right.key);
+  if (right.listing.was_complete && (!excerpt.has_content || excerpt.given.items.empty())) return std::nullopt;
+  if (excerpt.has_content) {
+    const auto reason = excerpt.left_out > 0 ? clinical::SourceReason::excerpt_partial : clinical::SourceReason::excerpt_only;
+    return Outage{reason, excerpt.as_of, excerpt.left_out};
+  }
+  const bool is_succeeded = right.successor && opened.find(*right.successor) != nullptr;
+  return is_succeeded || right.listing.is_shown ? std::nullopt : std::optional(Outage{});
+}
+
+bool may_have_earlier_keys(const roles::CaseHospital& hospital, const roles::agent::Right& right,
+                           std::span<const roles::agent::Right> all) {
   // The hospital's answer is newer than the index, but counts only if it has heard of every earlier name.
   const auto knows_more = [&](const roles::agent::Right& other) { return other.listing.settled_names > right.listing.settled_names; };
   const bool is_settled = right.listing.settled_names > 0 && std::ranges::none_of(all, knows_more);
-  return hospital.has_unmoved() && !is_settled ? std::optional(clinical::SourceReason::earlier_keys) : std::nullopt;
+  return hospital.has_unmoved() && !is_settled;
 }
 
 std::vector<clinical::SourceReason> gaps_of_index(const roles::EmergencyCase& opened, std::span<const roles::agent::Right> rights) {
@@ -51,17 +79,31 @@ Result<std::vector<Message>> list_case(DoctorSession& session, roles::EmergencyC
   for (const Identity& hospital : options.unreachable)
     session.hospitals().silent().add(hospital, session.now(), SilentHosts::longest_pause);
   std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(session.step(), opened);
-  // An entry without a token only names a gap.
   std::erase_if(rights, [&](const roles::agent::Right& right) {
     const roles::CaseHospital* const one = opened.find(right.key.hospital);
-    return one != nullptr && one->has_unmoved() && declassify(equal_in_constant_time(one->token.expose(), Bytes32{})) != 0;
+    return one != nullptr && !one->has_token();
   });
   TRY(const ListingOutcome outcome, list_rights(session, std::move(rights), options));
   opened = session.step().get(roles::doctor_cases, opened.htxu()).value();
+  TRY_VOID(delete_barred_copies(session, opened));
   std::vector<Message> troubles;
   troubles.reserve(outcome.failures.size());
   for (const auto& [hospital, why] : outcome.failures) troubles.push_back(why);
   return troubles;
+}
+
+Result<void> refresh_case_excerpts(DoctorSession& session, const roles::EmergencyCase& opened) {
+  std::vector<roles::agent::RightKey> keys;
+  for (const roles::agent::Right& right : roles::agent::rights_of_case(session.step(), opened)) keys.push_back(right.key);
+  TRY_VOID(refresh_excerpts(session, keys));
+  return delete_barred_copies(session, opened);
+}
+
+Result<void> delete_barred_copies(DoctorSession& session, const roles::EmergencyCase& opened) {
+  const auto is_barred = [&](const roles::agent::Right& one) { return was_refused_as(session.step(), one, Reject::emergency_barred); };
+  const bool has_stale = roles::agent::progress_of(session.step()).has_stale_copies;
+  return has_stale && std::ranges::any_of(roles::agent::rights_of_case(session.step(), opened), is_barred) ? tidy_copies(session)
+                                                                                                           : Result<void>();
 }
 
 std::vector<CaseEntry> case_entries(const DoctorSession& session, const roles::EmergencyCase& opened) {
@@ -87,7 +129,10 @@ std::vector<CaseEntry> case_entries(const DoctorSession& session, const roles::E
   return all;
 }
 
-bool CaseEntry::is_for_summary() const { return is_fhir ? *is_fhir : !is_named_as_file(roles::title_of(entry)); }
+bool CaseEntry::is_for_summary() const {
+  const auto& topics = entry.keywords.items;
+  return is_fhir.value_or(topics.size() != 1 || topics.front().value != "documents");
+}
 
 std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const roles::EmergencyCase& opened, Language language,
                                            const Session* names) {
@@ -96,10 +141,11 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
   using enum clinical::SourceReason;
   const clinical::Formatter format(language);
   const auto add = [&](const Identity& hospital, ListStateName state, clinical::SourceReason reason, Time as_of = {},
-                       std::optional<std::size_t> newer = {}) {
+                       std::optional<std::size_t> newer = {}, std::uint32_t left_out = 0) {
     if (!seen.insert(hospital).second) return;
     const std::string name = names != nullptr ? names->display_name(hospital) : hospital.name.value;
     clinical::SourceFinding finding{reason, hospital.name.value, name};
+    if (left_out > 0) finding.detail = std::to_string(left_out);
     if (as_of != Time(0)) finding.time = seconds_at(as_of);
     std::string text = reason != none ? sentence_of(format, finding)
                                       : say(language,
@@ -112,13 +158,18 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
   const std::span<const roles::CaseHospital> hospitals = opened.linked();
   for (const roles::CaseHospital& one : hospitals) {
     const auto right = view.get(roles::agent::reader_rights, roles::agent::key_of(opened, one.hospital)).value_or(roles::agent::Right{});
-    if (const auto gap = gap_of_new_keys(one, right, rights)) add(one.hospital, "no_answer", *gap);
+    if (const auto gap = gap_of_refusal(view, right)) add(one.hospital, "no_answer", *gap);
+    if (const auto gap = outage_of(view, opened, right)) add(one.hospital, "no_answer", gap->reason, gap->as_of, {}, gap->left_out);
+    if (may_have_earlier_keys(one, right, rights)) add(one.hospital, "no_answer", earlier_keys);
     if (roles::agent::is_ended_by_new_keyslot(right, rights)) add(one.hospital, "no_answer", emergency_ended);
     if (one.state == roles::ListState::answered) add(one.hospital, "answered", one.is_all ? none : too_many, one.as_of, right.newer);
     if (one.state == roles::ListState::older_release) add(one.hospital, "older_release", not_listed);
     add(one.hospital, "no_answer", not_listed);
   }
   for (const roles::agent::Right& right : rights) add(right.key.hospital, "not_asked", not_listed);
+  if (const auto keys = view.get(roles::agent::case_keys, roles::agent::right_id_of(opened))) {
+    for (const Identity& added : keys->unreadable.items) add(added, "not_asked", not_listed);
+  }
   for (const clinical::SourceReason gap : gaps_of_index(opened, rights))
     all.push_back({"", "not_asked", {}, {gap}, sentence_of(format, {gap})});
   return all;

@@ -14,6 +14,12 @@ namespace caduceus {
 // Lists the case's rights, and reloads it. Returns why some hospitals did not answer. Errors: the disk fails.
 [[nodiscard]] Result<std::vector<Message>> list_case(DoctorSession& session, roles::EmergencyCase& opened, const ListingOptions& options);
 
+// Asks the holders again for the excerpts of the case's silent hospitals, since the patient may have hidden a record or ended the access.
+// Errors of both: the disk fails.
+[[nodiscard]] Result<void> refresh_case_excerpts(DoctorSession& session, const roles::EmergencyCase& opened);
+// If the patient has reported this access, deletes the copies that no other right covers.
+[[nodiscard]] Result<void> delete_barred_copies(DoctorSession& session, const roles::EmergencyCase& opened);
+
 struct CaseEntry : roles::agent::CaseRecord {
   clinical::RecordStatus status = clinical::RecordStatus::unknown;
   roles::agent::LoadOrder order{};
@@ -24,7 +30,7 @@ struct CaseEntry : roles::agent::CaseRecord {
   [[nodiscard]] bool has_ended() const {
     return status == clinical::RecordStatus::corrected || status == clinical::RecordStatus::withdrawn;
   }
-  // Says whether it may be FHIR. Without a list, only a title that ends like a file's name says that it is not.
+  // Says whether it may be FHIR. Without a list, only the index's topics can say that it is not.
   [[nodiscard]] bool is_for_summary() const;
 };
 // Returns the records that the case covers now, the most urgent first.

@@ -2,6 +2,7 @@
 
 #include <future>
 
+#include "client/doctor/records/excerpt_client.h"
 #include "client/doctor/records/older_hospital_client.h"
 #include "client/network/successions.h"
 #include "core/roles/doctor/records/catalogue_refresh.h"
@@ -258,7 +259,13 @@ Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::ag
   std::erase_if(rights, needs_no_listing);
   if (!rights.empty()) TRY_VOID(note_successors(session, rights));
   std::erase_if(rights, needs_no_listing);
-  return CatalogueLister(session, options).list(std::move(rights));
+  std::vector<roles::agent::RightKey> emergencies;
+  for (const roles::agent::Right& one : rights) {
+    if (one.kind == roles::agent::RightKind::emergency) emergencies.push_back(one.key);
+  }
+  TRY(ListingOutcome outcome, CatalogueLister(session, options).list(std::move(rights)));
+  TRY_VOID(refresh_excerpts(session, emergencies, options.unreachable));
+  return outcome;
 }
 
 }  // namespace caduceus

@@ -28,7 +28,8 @@ struct ListingOutcome {
 // if a grant among these rights has not been read. A hospital is left out only for a few seconds, since it may just be slow.
 [[nodiscard]] std::set<Identity> late_hospitals(DoctorSession& session, std::span<const roles::agent::Right> rights);
 
-// Lists those of the rights that are in force. Errors: the disk fails.
+// Lists those of the rights that are in force. For an emergency, an excerpt stands in for a hospital that does not answer.
+// Errors: the disk fails.
 [[nodiscard]] Result<ListingOutcome> list_rights(DoctorSession& session, std::vector<roles::agent::Right> rights,
                                                  const ListingOptions& options = {});
 

@@ -56,12 +56,19 @@ Opened arrived_in(CopyWriter writer, const RecordHead& head, const Bytes32& reco
   return Arrived{head, record, std::move(ending), *std::move(file)};
 }
 
+Opened arrived_whole(CopyWriter file, const RecordHead& head, ByteView emr, const std::string& title) {
+  if (const auto added = file.add(emr); !added) return not_written(added.error());
+  return arrived_in(std::move(file), head, record_hash(head.salt, emr), ending_of(emr, title));
+}
+
+std::filesystem::path stem_of_record(const Destination& out, const Identity& hospital, const RecordPlace& place) {
+  return out.folder / (hospital.name.value + "-" + to_text(place));
+}
+
 Opened open_whole(const SecretKey& key, const std::string& title, ByteView sealed, CopyWriter file) {
   const auto body = open_body(key, sealed);
   if (!body) return trouble(body.error());
-  const ByteView emr = body->emr.expose();
-  if (const auto added = file.add(emr); !added) return not_written(added.error());
-  return arrived_in(std::move(file), body->head, record_hash(body->head.salt, emr), ending_of(emr, title));
+  return arrived_whole(std::move(file), body->head, body->emr.expose(), title);
 }
 
 // Opens the i-th record of a streamed answer.
@@ -98,7 +105,7 @@ Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const Re
   const WantedRecord& wanted = request.wanted[i];
   if (whole != nullptr ? whole->bodies.items[i].value.empty() : streamed->sizes.items[i] == 0) return trouble(Reject::record_erased);
   const bool is_shown = whole != nullptr || streamed->sizes.items[i] <= longest_copy_shown;
-  const std::filesystem::path stem = out.folder / (request.hospital.name.value + "-" + to_text(wanted.place));
+  const std::filesystem::path stem = stem_of_record(out, request.hospital, wanted.place);
   CopyWriter file(stem, is_shown ? out.key : nullptr);
   Opened arrived = whole != nullptr ? open_whole(key, wanted.title, whole->bodies.items[i].value, std::move(file))
                                     : open_parts(hospital, request, *streamed, static_cast<std::uint32_t>(i), key, std::move(file));
@@ -107,14 +114,14 @@ Opened open_one(RecordsClient& hospital, const RecordsRequest& request, const Re
   return arrived;
 }
 
-// Asks MED for the records that arrived.
-void look_up(MedReader& med, const RecordsRequest& request, Talk& talk) {
+// Asks MED for the records that arrived, first at the node of this hospital.
+void look_up(MedReader& med, const RecordsRequest& request, const Identity& first, Talk& talk) {
   std::vector<TransactionHash> arrived;
   for (const Opened& one : talk.records) {
     if (one) arrived.push_back(one->head.htxm);
   }
   const std::jthread finding([&] {
-    if (!arrived.empty()) talk.places = med.find(arrived, request.hospital);
+    if (!arrived.empty()) talk.places = med.find(arrived, first);
   });
   if (request.meanwhile) request.meanwhile();
 }
@@ -154,7 +161,7 @@ Talk talk_to(RecordsClient& hospital, MedReader& med, const RecordsRequest& requ
     const Opened& last = talk.records.back();
     if (!last && last.error().reason == MissingRecord::no_answer) silence = last.error();
   }
-  look_up(med, request, talk);
+  look_up(med, request, request.hospital, talk);
   return talk;
 }
 
@@ -326,6 +333,25 @@ Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const
   std::map<Identity, Failure> silent;
   for (const RecordsRequest& one : requests)
     received.push_back(receiver.receive(one, talk_to(session.hospitals(), session.med(), one, to, silent)));
+  TRY_VOID(receiver.flush());
+  return received;
+}
+
+Result<ReceivedRecords> receive_from_excerpt(DoctorSession& session, const RecordsRequest& request,
+                                             std::span<const roles::ExcerptRecord> records, const std::filesystem::path& out) {
+  TRY(const Destination to, destination_at(session, out));
+  Talk talk;
+  talk.answer.emplace();
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    const WantedRecord& wanted = request.wanted.at(i);
+    const std::filesystem::path stem = stem_of_record(to, request.hospital, wanted.place);
+    Opened& arrived =
+        talk.records.emplace_back(arrived_whole(CopyWriter(stem, to.key), records[i].head, records[i].emr.value, wanted.title));
+    if (arrived) arrived->stem = stem;
+  }
+  look_up(session.med(), request, session.self().hospital(), talk);
+  Receiver receiver(session, to);
+  ReceivedRecords received = receiver.receive(request, std::move(talk));
   TRY_VOID(receiver.flush());
   return received;
 }

@@ -9,6 +9,7 @@
 #include "client/operation/chart_output.h"
 #include "client/operation/report.h"
 #include "core/roles/doctor/records/doctor_grants.h"
+#include "core/roles/excerpt.h"
 
 namespace caduceus {
 
@@ -92,6 +93,10 @@ struct ReceivedRecords {
 // Failure: the folder cannot be made, or put on disk.
 [[nodiscard]] Result<std::vector<ReceivedRecords>> ask_hospitals(DoctorSession& session, const std::vector<RecordsRequest>& requests,
                                                                  const std::filesystem::path& out);
+
+// Does the same with the records of an excerpt, which are those that the request wants, in its order. No hospital is asked for them.
+[[nodiscard]] Result<ReceivedRecords> receive_from_excerpt(DoctorSession& session, const RecordsRequest& request,
+                                                           std::span<const roles::ExcerptRecord> records, const std::filesystem::path& out);
 
 struct FetchedRow {
   std::string place;

@@ -7,6 +7,7 @@
 #include "client/doctor/session/doctor_session.h"
 #include "client/doctor/session/readable_records.h"
 #include "client/network/chain_reader.h"
+#include "core/roles/doctor/records/case_records.h"
 #include "core/roles/doctor/records/catalogue_grants.h"
 #include "core/roles/doctor/records/doctor_cases.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
@@ -55,8 +56,13 @@ Result<Bytes> encrypt_older_copies(roles::WriteSet& /*step*/, const Bytes& /*fro
   return Bytes();
 }
 
+Result<Bytes> erase_older_index_words(roles::WriteSet& step, const Bytes& /*from*/, DoctorSession& /*session*/) {
+  roles::agent::erase_index_words(step);
+  return Bytes();
+}
+
 // Only append to this list: a position in it is a format number on disk.
-constexpr TableMigrations<DoctorSession&> doctor_migrations{make_first_catalogue, encrypt_older_copies};
+constexpr TableMigrations<DoctorSession&> doctor_migrations{make_first_catalogue, encrypt_older_copies, erase_older_index_words};
 
 #define CADUCEUS_DOCTOR_FORMAT(id, name, retention) CADUCEUS_BACKUP_FORMAT(retention, roles::name)
 constexpr std::array kept_tables{CADUCEUS_DOCTOR_TABLES(CADUCEUS_DOCTOR_FORMAT)};

@@ -27,6 +27,8 @@ Result<Checked<void>> check_and_take(DoctorSession& session, const roles::Letter
   if (!from) return Checked<void>(reject(from.error()));
   if (std::holds_alternative<roles::SealedHandover>(letter.content))
     return roles::take_handover(change, session.self(), *from, letter, session.now());
+  if (std::holds_alternative<roles::SealedExcerptKeys>(letter.content))
+    return roles::take_handed_keys(change, session.self(), *from, letter, session.now());
   const auto& referral = std::get<roles::Referral>(letter.content);
   TRY(const auto card, check_patient_account(session, referral.card));
   if (!card) return card;

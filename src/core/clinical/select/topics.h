@@ -1,6 +1,7 @@
 // Names the topics by which a doctor asks for records (docs/reference/chart.md, "Topics").
 #pragma once
 
+#include <algorithm>
 #include <array>
 
 #include "core/clinical/text/format.h"
@@ -11,6 +12,8 @@ namespace caduceus::clinical {
 enum class Topic : std::uint8_t { allergies, alerts, medicines, problems, results, vitals, procedures, immunizations, documents, other };
 inline constexpr std::array<std::string_view, 10> topic_keys{"allergies", "alerts",     "medicines",     "problems",  "results",
                                                              "vitals",    "procedures", "immunizations", "documents", "other"};
+
+[[nodiscard]] constexpr bool is_topic_key(std::string_view word) { return std::ranges::count(topic_keys, word) > 0; }
 
 using Topics = std::uint16_t;  // a bit for each
 [[nodiscard]] constexpr Topics bit_of(Topic topic) { return static_cast<Topics>(1U << static_cast<unsigned>(topic)); }

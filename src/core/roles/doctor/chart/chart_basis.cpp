@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/clinical/merge/stops.h"
+#include "core/clinical/select/topics.h"
 #include "core/roles/doctor/records/catalogue_grants.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
 #include "core/roles/doctor/records/doctor_restore.h"
@@ -246,6 +247,7 @@ class BasisBuilder {
   void add_register_notes() {
     std::multimap<Time, const Right*> by_time;
     for (const auto& [key, right] : rights_) {
+      if (right.kind == RightKind::emergency && right.listing.is_suspended) continue;
       if (right.is_in_force(now_) && right.listing.noted != Time(0)) by_time.emplace(right.listing.noted, &right);
     }
     for (const auto& [time, right] : by_time) {
@@ -459,10 +461,10 @@ clinical::Source ReadableRow::source() const {
   source.is_unconfirmed = is_unconfirmed;
   if (row.writer) source.origin = origin_of(*row.writer);
   for (const TransactionHash& one : row.earlier.items) source.earlier_ids.push_back(to_hex(one));
-  // The first keyword is the title.
-  for (std::size_t i = 1; i < row.keywords.items.size(); ++i) source.keywords.push_back(row.keywords.items[i].value);
-  if (std::erase(source.keywords, clinical::patient_keyword) > 0 && !row.writer && row.copies.items.empty())
-    source.origin = RecordOrigin::patient;
+  // A hospital's first keyword is the title. The index has only topics.
+  for (const auto& word : row.keywords.items) source.keywords.push_back(word.value);
+  if (!source.keywords.empty() && !clinical::is_topic_key(source.keywords.front())) source.keywords.erase(source.keywords.begin());
+  std::erase(source.keywords, clinical::patient_keyword);
   for (const auto& report : row.reports.items) source.reports.push_back(report.value);
   // The chart names what was granted and cannot be had: it may be an allergy.
   const bool is_missed = is_unconfirmed || std::ranges::any_of(row.covers.items, &Cover::was_missed);

@@ -2,8 +2,11 @@
 //
 //   hand_over() → a mailbox message → take_handover() → begin_handed_case() → an endorsement → keep_handed_case()
 //   → a receipt → take_handover_receipt()
+//
+// A message of its own has the keys of the excerpts, for take_handed_keys(). The two may come in either order.
 #pragma once
 
+#include "core/roles/doctor/records/case_records.h"
 #include "core/roles/doctor/records/doctor_cases.h"
 
 namespace caduceus::roles {
@@ -26,6 +29,16 @@ struct HandedEmergency {
 inline constexpr Table<Bytes32, HandedEmergency> waiting_handovers{doctor_table::waiting_handovers};
 [[nodiscard]] Bytes32 handover_id(const HandedEmergency& handed);
 
+struct HandedKeys {
+  Identity patient{};
+  CaseOrigin origin{};
+  Bytes32 slot{};  // H(Keyslot)
+  agent::KeysByHospital excerpts{};  // each with σ′
+  List<std::pair<Identity, ByteArray<16>>, 1024> awaited{};  // the ids of the entries of members that the patient may add
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.origin, self.slot, self.excerpts, self.awaited); }
+};
+
 struct SentHandover {
   Identity patient{};
   Party colleague{};
@@ -37,12 +50,14 @@ struct SentHandover {
 // By the beginning of handover_id(), which the receipt names.
 inline constexpr Table<ByteArray<16>, SentHandover> sent_handovers{doctor_table::sent_handovers};
 
-// Queues the message, and returns its content. Errors: handover_other, handover_limit, emergency_expired.
+// Queues both messages, and returns the hand-over. Errors: handover_other, handover_limit, emergency_expired.
 [[nodiscard]] Checked<HandedEmergency> hand_over(WriteSet& step, const DoctorSelf& self, const EmergencyCase& opened,
                                                  const Party& colleague, Time now, Rng& rng);
 // Keeps a message with a SealedHandover. `from` is its sender's account on SUP.
 // Errors: handover_other, emergency_expired, letter_parties, signature_…, sealed_invalid, and those of decode().
 [[nodiscard]] Checked<void> take_handover(WriteSet& step, const DoctorSelf& self, const Party& from, const Letter& letter, Time now);
+// Gives the keys of a SealedExcerptKeys to the case that this sender has handed over, now or when it is accepted. Errors: the same.
+[[nodiscard]] Checked<void> take_handed_keys(WriteSet& step, const DoctorSelf& self, const Party& from, const Letter& letter, Time now);
 // Returns the waiting ones that have not ended, and erases all that have.
 std::vector<HandedEmergency> sweep_handovers(WriteSet& step, Time now);
 

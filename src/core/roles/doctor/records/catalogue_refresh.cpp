@@ -72,7 +72,7 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   row.hold = item.hold;
   if (item.earlier.items.size() >= row.earlier.items.size()) row.earlier.items = item.earlier.items;
   if (item.corrected_by) row.corrected_by = item.corrected_by;
-  if (row.keywords.items.empty()) row.keywords.items = item.keywords.items;
+  if (!item.keywords.items.empty()) row.keywords.items = item.keywords.items;
   if (row.title.value.empty() && !item.keywords.items.empty()) row.title.value = item.keywords.items.front().value;
   if (item.keywords.items.empty() && !item.title.value.empty()) row.title.value = item.title.value;
   row.is_fhir = row.is_fhir || is_fhir_item(item);
@@ -90,14 +90,22 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   put_row(step, std::move(row));
 }
 
+void take_registered_name(WriteSet& step, const Identity& patient, const CataloguePage& page) {
+  if (page.registered) take_stated_name(step, patient, {{page.registered->known_as.value}, {page.registered->born.value}});
+}
+
+ListedRecord listed_record(const CatalogueItem& item, const Identity& hospital) {
+  return {{item.keywords, hash_of(item.terms.value()), hospital, item.place, {}}, is_fhir_item(item)};
+}
+
 void add_to_case(WriteSet& step, Right& right, CataloguePage& page, Time as_of) {
   right.listing.settled_names = page.settled_names;
-  if (page.registered) take_stated_name(step, right.key.patient, {{page.registered->known_as.value}, {page.registered->born.value}});
+  take_registered_name(step, right.key.patient, page);
   std::vector<ListedRecord> listed;
   for (std::size_t i = 0; i < page.items.items.size(); ++i) {
     const CatalogueItem& item = page.items.items[i];
     if (item.state != ItemState::current) continue;
-    listed.push_back({{item.keywords, hash_of(item.terms.value()), right.key.hospital, item.place, {}}, is_fhir_item(item)});
+    listed.push_back(listed_record(item, right.key.hospital));
     if (i < page.tokens.items.size() && page.tokens.items[i]) listed.back().entry.token = *std::move(page.tokens.items[i]);
   }
   add_listed(step, right, std::move(listed), true, as_of);
@@ -226,10 +234,11 @@ bool names_the_end(const Right& right, const Refusal& refusal) {
   using enum Reject;
   // A hospital that has never accepted the proof may only be behind on MED.
   if (refusal.reason.value == name(emergency_marks)) return right.listing.is_shown;
-  // The old index's keywords may be all that an emergency has.
+  // The chart has to go on saying that the card is an old one.
   if (right.kind == RightKind::emergency && refusal.reason.value == name(patient_moved)) return right.listing.is_shown;
-  return std::ranges::any_of(std::array{grant_revoked, name_replaced, patient_moved, representation_ended, team_other, emergency_expired},
-                             [&](Reject one) { return refusal.reason.value == name(one); });
+  return std::ranges::any_of(
+      std::array{grant_revoked, name_replaced, patient_moved, representation_ended, team_other, emergency_expired, emergency_barred},
+      [&](Reject one) { return refusal.reason.value == name(one); });
 }
 
 // Ends an emergency at the hospitals that have only ever refused its proof, once all that accepted the proof refuse it, too.
@@ -275,9 +284,7 @@ Checked<ShownRight> show_right(const WriteSet& view, const DoctorSelf& self, con
   const auto opened = view.get(doctor_cases, right.subject);
   const CaseHospital* const linked = opened ? opened->find(right.key.hospital) : nullptr;
   if (linked == nullptr) return reject(Reject::request_unknown);
-  TRY(const EmergencyRequester requester, ask_keyslot(self, *opened, right.key.hospital, now, rng));
-  EmergencyRight shown{requester.request(), list_proof(linked->token, requester.request())};
-  if (opened->origin.value) shown.handover = opened->origin.value->chain;
+  TRY(EmergencyRight shown, show_emergency(self, *opened, right.key.hospital, linked->token, now, rng));
   return shown;
 }
 
@@ -295,6 +302,29 @@ bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& quer
   if (right->kind != RightKind::authorship && names_the_end(*right, refusal)) end_right(step, key);
   if (right->kind == RightKind::emergency) end_unaccepted_rights(step, key);
   return false;
+}
+
+void take_excerpt_item(WriteSet& step, Right& right, const CatalogueItem& item, Time now) {
+  const Cover before = row_at(step, right.key, item.place, now).cover(right.key.id);
+  take_item(step, right, {}, item, now);
+  if (item.state == ItemState::current) add_excerpted(step, right, listed_record(item, right.key.hospital));
+  Row row = row_at(step, right.key, item.place, now);
+  Cover& cover = row.cover(right.key.id);
+  if (before.standing != Standing::listed) {
+    cover.standing = Standing::expected;
+    cover.was_missed = false;
+    right.listing.expects_records = true;
+    put_row(step, std::move(row));
+  } else if (cover.outdated.items != before.outdated.items) {
+    // The excerpt marks what its missing records update. Only a catalogue from the beginning takes such a mark back.
+    right.listing.cursor = {};
+    expect_again(step, right);
+  }
+}
+
+void take_excerpt_notes(WriteSet& step, Right& right, const CataloguePage& page, Time as_of) {
+  take_registered_name(step, right.key.patient, page);
+  take_register_note(step, right, page.note, false, as_of);
 }
 
 void note_failure(WriteSet& step, const RightKey& key, std::optional<Refusal> refusal) {

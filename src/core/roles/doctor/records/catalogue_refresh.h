@@ -14,6 +14,10 @@ namespace caduceus::roles::agent {
 // Takes what the hospital has signed at `as_of`. Returns whether a further query is needed. A page without news reads no row.
 // REQUIRES: the query is next_query() of the stored right.
 [[nodiscard]] bool take_result(WriteSet& step, const RightKey& key, const CatalogueQuery& query, CatalogueResult result, Time as_of);
+// These two take parts of an excerpt (case_excerpts.h), which do not count as the hospital's answer. The caller stores the right.
+// REQUIRES: the item has its terms.
+void take_excerpt_item(WriteSet& step, Right& right, const CatalogueItem& item, Time now);
+void take_excerpt_notes(WriteSet& step, Right& right, const CataloguePage& page, Time as_of);
 // Notes that the hospital did not answer, or refused the whole request. The rows stay.
 void note_failure(WriteSet& step, const RightKey& key, std::optional<Refusal> refusal = {});
 // Says whether a result would change nothing but the right's "as of".

@@ -16,18 +16,13 @@ std::vector<RecordPlace> in_order(std::vector<RecordPlace> places) {
   return places;
 }
 
-// Returns the first day in a keyword, as 2026-03-01; empty when there is none.
-std::string_view date_of(std::string_view keyword) {
-  constexpr std::string_view form = "dddd-dd-dd";
-  const auto fits = [](char one, char wanted) { return wanted == 'd' ? one >= '0' && one <= '9' : one == wanted; };
-  for (std::size_t i = 0; i + form.size() <= keyword.size(); ++i) {
-    if (std::ranges::equal(keyword.substr(i, form.size()), form, fits)) return keyword.substr(i, form.size());
-  }
-  return {};
-}
+// Under 0: the day, and the attempts on it.
+constexpr Table<Byte, std::pair<std::uint64_t, std::uint32_t>> finger_attempts{doctor_table::finger_attempts};
 
-std::string_view first_keyword(const IndexEntry& entry) {
-  return entry.keywords.items.empty() ? std::string_view() : std::string_view(entry.keywords.items.front().value);
+std::pair<std::uint64_t, std::uint32_t> finger_attempts_on(const WriteSet& view, Time now) {
+  const std::uint64_t day = now.value() / 86'400'000;
+  const auto counted = view.get(finger_attempts, Byte{0});
+  return {day, counted && counted->first == day ? counted->second : 0};
 }
 
 constexpr Byte in_force = 0;
@@ -64,6 +59,8 @@ EmergencyCase begin_opening(WriteSet& step, const DoctorSelf& self, const Identi
   step.put(doctor_cases, begun.htxu(), begun);
   return begun;
 }
+
+bool CaseHospital::has_token() const { return !has_unmoved() || declassify(equal_in_constant_time(token.expose(), Bytes32{})) == 0; }
 
 std::span<const CaseHospital> EmergencyCase::linked() const {
   return hospitals.value ? hospitals.value->items : std::span<const CaseHospital>();
@@ -132,6 +129,14 @@ Checked<CompleteBacking> BackingDraft::complete(const DoctorSelf& self, const Ba
 Checked<EmergencyRequester> ask_keyslot(const DoctorSelf& self, const EmergencyCase& opened, const Identity& holder, Time now, Rng& rng) {
   const EmergencyScope scope{opened.patient, holder, {}, opened.nonce};
   return EmergencyRequester::begin(self.ppub, self.keys, self.licence, EmergencyKind::open, scope, opened.htxu(), {}, now, rng);
+}
+
+Checked<EmergencyRight> show_emergency(const DoctorSelf& self, const EmergencyCase& opened, const Identity& hospital,
+                                       const SecretKey& token, Time now, Rng& rng) {
+  TRY(const EmergencyRequester requester, ask_keyslot(self, opened, hospital, now, rng));
+  EmergencyRight shown{requester.request(), list_proof(token, requester.request())};
+  if (opened.origin.value) shown.handover = opened.origin.value->chain;
+  return shown;
 }
 
 SealedTo seal_request(const EmergencyRequest& request, const G1& hospital_key, Rng& rng) {
@@ -219,12 +224,12 @@ void finish_reading(WriteSet& step, const TransactionHash& htxu) {
   step.erase(doctor_asked_readings, htxu);
 }
 
-std::string title_of(const IndexEntry& entry) {
-  const std::string_view first = first_keyword(entry);
-  if (!date_of(first).empty()) return std::string(first);
-  std::string title;
-  for (const auto& keyword : entry.keywords.items) title += (title.empty() ? "" : ", ") + keyword.value;
-  return title;
+bool has_finger_attempt_left(const WriteSet& view, Time now) { return finger_attempts_on(view, now).second < most_finger_attempts; }
+
+void count_finger_attempt(WriteSet& step, Time now) {
+  auto counted = finger_attempts_on(step, now);
+  ++counted.second;
+  step.put(finger_attempts, Byte{0}, counted);
 }
 
 Checked<SetPinKey> choose_pin(WriteSet& step, const SecretBytes& pin, const Argon2Cost& cost, Rng& rng) {

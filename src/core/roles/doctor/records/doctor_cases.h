@@ -40,6 +40,8 @@ struct CaseHospital {
 
   // Says whether records there may be under the patient's earlier keys.
   [[nodiscard]] bool has_unmoved() const { return documents.items == std::vector{unmoved_place}; }
+  // An entry without a token only names a gap.
+  [[nodiscard]] bool has_token() const;
   void set_unmoved() { documents.items = {unmoved_place}; }
   static auto fields(auto& self, auto visit) {
     return visit(self.hospital, self.token, self.state, self.as_of, self.is_all, self.newer, self.documents);
@@ -136,6 +138,9 @@ class BackingDraft {
 // Asks a holder for the keyslot, by a committed opening. Errors: as EmergencyRequester::begin().
 [[nodiscard]] Checked<EmergencyRequester> ask_keyslot(const DoctorSelf& self, const EmergencyCase& opened, const Identity& holder, Time now,
                                                       Rng& rng);
+// Proves the emergency to a hospital, under its list's token or its excerpt's. Errors: as ask_keyslot().
+[[nodiscard]] Checked<EmergencyRight> show_emergency(const DoctorSelf& self, const EmergencyCase& opened, const Identity& hospital,
+                                                     const SecretKey& token, Time now, Rng& rng);
 [[nodiscard]] SealedTo seal_request(const EmergencyRequest& request, const G1& hospital_key, Rng& rng);
 
 // Returns the vault key, if the keyslot is the one that MED names, the patient signed it under the L of her account,
@@ -162,9 +167,11 @@ void finish_reading(WriteSet& step, const TransactionHash& htxu);
 // Forgets cases older than a day, and readings that no hospital answers any more.
 void expire_cases(WriteSet& step, Time now);
 
-// Says what a record is, as far as its index entry tells: its first keyword, which is title and date, or all of them
-// where release 0.1.0 wrote the entry.
-[[nodiscard]] std::string title_of(const IndexEntry& entry);
+// The doctor's hospital endorses 50 requests a day (R23), and cannot see which of them are for a card. This limit leaves some for cards.
+constexpr std::uint32_t most_finger_attempts = 30;
+// Says whether the doctor may commit another lookup, or another unlock by anything but a card, on this day in UTC.
+[[nodiscard]] bool has_finger_attempt_left(const WriteSet& view, Time now);
+void count_finger_attempt(WriteSet& step, Time now);
 
 // A doctor's PIN (docs/protocol.md R23) opens a key whose signature confirms to his hospital that he himself asks for
 // access in an emergency. The key lies in his tables, sealed under the PIN as well.

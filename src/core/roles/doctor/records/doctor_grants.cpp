@@ -166,8 +166,7 @@ Checked<Received> receive_letter(WriteSet& step, const DoctorSelf& self, const E
     if (statuses != nullptr) agent::take_statuses(step, {statuses->patient, letter.from}, statuses->records.items);
     return Received::status;
   }
-  if (std::holds_alternative<Referral>(letter.content) || std::holds_alternative<ReferralTaken>(letter.content) ||
-      std::holds_alternative<SealedHandover>(letter.content)) {
+  if (std::holds_alternative<Referral>(letter.content) || std::holds_alternative<ReferralTaken>(letter.content) || is_of_handover(letter)) {
     TRY_VOID(receive_from_colleague(step, self, letter));
     return Received::referral;
   }

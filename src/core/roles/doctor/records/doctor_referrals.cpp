@@ -21,7 +21,7 @@ Checked<void> pass_on(WriteSet& step, const DoctorSelf& self, const Card& card, 
 
 Checked<void> receive_from_colleague(WriteSet& step, const DoctorSelf& self, const Letter& letter) {
   if (letter.from.role != Role::doctor) return reject(Reject::letter_kind);
-  if (std::holds_alternative<Referral>(letter.content) || std::holds_alternative<SealedHandover>(letter.content)) {
+  if (std::holds_alternative<Referral>(letter.content) || is_of_handover(letter)) {
     step.put(unchecked_referrals, sha256(encode(letter)), letter);
     return {};
   }

@@ -32,13 +32,6 @@ void store_row(WriteSet& step, const Row& row) {
   step.put(reader_rows, row.key, row);
 }
 
-void note_stale_copies(WriteSet& step, std::uint64_t erased) {
-  Progress progress = progress_of(step);
-  progress.erased += erased;
-  progress.has_stale_copies = true;
-  step.put(reader_progress, Byte{0}, progress);
-}
-
 void count_revocation(WriteSet& step) {
   Progress progress = progress_of(step);
   ++progress.revoked;
@@ -161,6 +154,13 @@ void put_row(WriteSet& step, Row row) {
 }
 
 Progress progress_of(const WriteSet& view) { return view.get(reader_progress, Byte{0}).value_or(Progress{}); }
+
+void note_stale_copies(WriteSet& step, std::uint64_t erased) {
+  Progress progress = progress_of(step);
+  progress.erased += erased;
+  progress.has_stale_copies = true;
+  step.put(reader_progress, Byte{0}, progress);
+}
 
 std::uint64_t count_change(WriteSet& step, const std::optional<Identity>& patient) {
   Progress progress = progress_of(step);

@@ -65,7 +65,7 @@ struct Listing {
   std::uint64_t items = 0;  // that have arrived
   std::uint64_t waiting = 0;  // the records of later pages
   bool waits_for_urgent = false;
-  bool is_suspended = false;  // the patient has died or is leaving; no copy is shown until a page comes again
+  bool is_suspended = false;  // the patient has died, is leaving or has ended the emergency; no copy is shown until a page comes again
   std::uint16_t settled_names = 0;
   std::uint32_t unreadable = 0;
   CatalogueStamp stamp = 0;
@@ -127,7 +127,7 @@ struct Right {
 
 enum class Standing : std::uint8_t {
   indexed = 1,  // Only the patient's emergency index has named it so far.
-  expected,  // A grant, a delivery or an earlier listing has named it.
+  expected,  // A grant, a delivery, an excerpt or an earlier listing has named it.
   listed,
   lost,
   omitted,  // The patient named it, and the hospital does not. It is a gap, and no copy is shown.
@@ -243,6 +243,8 @@ void put_right(WriteSet& step, const Right& right);
 // Stores a row if it has changed, and counts the change as news if a reader of the chart would notice it.
 void put_row(WriteSet& step, Row row);
 [[nodiscard]] Progress progress_of(const WriteSet& view);
+// Notes that some copies may no longer be covered by a right, so many of them because their records were erased.
+void note_stale_copies(WriteSet& step, std::uint64_t erased);
 // Returns the next version. With a patient, it also marks that chart as changed.
 std::uint64_t count_change(WriteSet& step, const std::optional<Identity>& patient = {});
 // Takes the periods of a catalogue answer. New ones change every chart with a right at that hospital.

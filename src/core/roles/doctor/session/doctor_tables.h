@@ -63,6 +63,10 @@
   X(48, doctor_fetches, local)                                                          \
   X(235, fetch_deadlines, local)                                                        \
   X(236, case_records, local)                                                           \
+  X(64, case_keys, local)                                                               \
+  X(65, case_excerpts, local)                                                           \
+  X(66, excerpt_records, local)                                                         \
+  X(67, waiting_excerpt_keys, local)                                                    \
   X(49, doctor_cases, local)                                                            \
   X(199, waiting_handovers, local)                                                      \
   X(198, sent_handovers, local)                                                         \
@@ -74,6 +78,8 @@
   X(180, kept_letters, local)                                                           \
   X(181, postings, local)                                                               \
   X(182, mail_hosts, local)                                                             \
+  /* It counts only for a day. */                                                       \
+  X(68, finger_attempts, local)                                                         \
   /* A restored draft may have been signed or discarded since. */                       \
   X(231, doctor_drafts, local)                                                          \
   /* Each restore decides these anew. */                                                \
