@@ -103,7 +103,7 @@ class Matching {
       if (bars() >= custody_.threshold()) break;
       rest = rest.subspan(at_once);
     }
-    if (bars() > 0) return failure("emergency access"_t, Reject::emergency_barred);
+    if (bars() > 0) return tl::unexpected(Failure::of(Reject::emergency_barred));
     // A keeper remembers a slot that its blob store gave too late.
     for (int retry = 0; retry < most_retries && !busy_.empty(); ++retry) {
       const std::vector<Identity> again = std::exchange(busy_, {});
@@ -210,7 +210,7 @@ class Matching {
              std::cmp_greater_equal(std::ranges::count_if(opening.troubles(), says_so), custody_.threshold());
     };
     if (is_refused_as(Reject::card_cancelled)) return refuse_card(opening.troubles());
-    if (is_refused_as(Reject::emergency_barred)) return failure("emergency access"_t, Reject::emergency_barred);
+    if (is_refused_as(Reject::emergency_barred)) return tl::unexpected(Failure::of(Reject::emergency_barred));
     if (is_refused_as(Reject::emergency_limit) && guess_.slot.lock.kind == ScanKind::card)
       return failure(
           "you have reached your daily limit of unlocks by emergency card, until midnight UTC; a colleague can still use the card: {0}"_t,

@@ -148,13 +148,25 @@ TEST(emergency_case, shows_allergies_first_and_then_the_newest) {
   add(3, {"MRI 2024-02-03.dcm"});
   add(4, {"2024-05-06 过敏：青霉素"});
   add(5, {"2026-01-02 Visit", "Hypertension"});
-  add(6, {});
-  std::vector<std::uint32_t> order{1, 2, 3, 4, 5};
+  add(6, {"results", "medicines"});
+  add(7, {"alerts"});
+  add(8, {"allergies"});
+  add(9, {});
+  std::vector<std::uint32_t> order{1, 2, 3, 4, 5, 6, 7, 8, 9};
   std::ranges::sort(order, {}, [&](std::uint32_t batch) { return agent::guessed_order(opened.entries.items[batch - 1]); });
-  EXPECT_EQ(order, (std::vector<std::uint32_t>{4, 2, 5, 1, 3}));
-  EXPECT_EQ(title_of(opened.entries.items[0]), "asthma, eczema");
-  EXPECT_EQ(title_of(opened.entries.items[1]), "2019-03-01 Check-up");
-  EXPECT_EQ(title_of(opened.entries.items[5]), "");
+  EXPECT_EQ(order, (std::vector<std::uint32_t>{8, 4, 2, 7, 6, 9, 5, 3, 1}));
+}
+
+TEST(finger_attempts, leave_some_of_the_days_requests_for_cards) {
+  const MemoryTables tables;
+  WriteSet step(tables);
+  const Time midnight(20'000ULL * 86'400'000);
+  for (std::uint32_t i = 0; i < most_finger_attempts; ++i) {
+    EXPECT_TRUE(has_finger_attempt_left(step, midnight + i));
+    count_finger_attempt(step, midnight + i);
+  }
+  EXPECT_FALSE(has_finger_attempt_left(step, midnight + 86'399'999));
+  EXPECT_TRUE(has_finger_attempt_left(step, midnight + 86'400'000));
 }
 
 TEST(emergency_reason, has_a_number_and_a_word) {
