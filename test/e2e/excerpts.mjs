@@ -8,7 +8,8 @@ import { until } from '../../tools/devnet/patience.mjs';
  */
 export async function untilExcerptsAreHeld(net, hospital, patience = 60_000) {
   const look = async () => (await net.of(hospital, 'hospital', 'status')).excerpts;
-  const holds = ({ due, holders }) => due === 0 && holders.length === 2 && holders.every((one) => one.is_current);
+  // A node of release 0.4.0 has no excerpts to wait for.
+  const holds = (excerpts) => !excerpts || (excerpts.due === 0 && excerpts.holders.every((one) => one.has_newest));
   await until(`the holders of ${hospital} have its excerpts`, look, { holds, patience, pause: 1000 });
 }
 
