@@ -2,7 +2,8 @@
 import type { KnownFault } from './known_faults.ts';
 import { Life, type Weights } from './life.ts';
 import { Network, type Programs } from './network.ts';
-import { changeOf, scheduleOf } from './schedule.ts';
+import { outageWeights, weightsWhileClosed } from './outages.ts';
+import { changeOf, scheduleOf, scheduleWithOutages } from './schedule.ts';
 import { type Step, textOf } from './steps.ts';
 
 export interface Setting extends Programs {
@@ -31,8 +32,9 @@ async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
       await Promise.all(living().map((life) => play(life, period)));
       const next = schedules[0]?.[period];
       if (!next || living().length === 0) return lives;
-      await changeOf(next)?.apply(net, next.args);
-      await Promise.all(living().map((life) => life.play(schedules[life.family.index]?.[period] as Step)));
+      const stepOf = (life: Life) => schedules[life.family.index]?.[period] as Step;
+      await changeOf(next)?.apply(net, next.args, (work) => Promise.all(living().map((life) => life.during(stepOf(life), work))));
+      await Promise.all(living().map((life) => life.play(stepOf(life))));
     }
   } finally {
     // The errors that an interruption causes are of no interest.
@@ -43,13 +45,23 @@ async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
   }
 }
 
+/** What decides the lives of a seed. */
+export interface Plan {
+  length: number;
+  weights: Weights;
+  /** The lives are weighted towards emergencies, and end with each hospital down in turn. */
+  hasOutages: boolean;
+}
+
 /** Plays the random lives that a seed names. */
-export function playSeed(setting: Setting, seed: number, count: number, length: number, weights: Weights) {
-  const schedule = scheduleOf(seed, length);
+export function playSeed(setting: Setting, seed: number, count: number, { length, weights, hasOutages }: Plan) {
+  const schedule = (hasOutages ? scheduleWithOutages : scheduleOf)(seed, length);
+  const closing = schedule.find(({ event }) => event === 'closeApps')?.id ?? Infinity;
+  const weightsAt = (id: number) => ({ ...(hasOutages && outageWeights), ...weights, ...(id > closing && weightsWhileClosed) });
   return playBatch(setting, Array(count).fill(schedule), async (life, period) => {
     const end = schedule[period]?.id ?? length + 1;
     for (let id = (schedule[period - 1]?.id ?? 0) + 1; id < end && !life.isOver; ++id) {
-      const step = life.draw(`${seed}.${life.family.index}`, id, weights);
+      const step = life.draw(`${seed}.${life.family.index}`, id, weightsAt(id));
       if (step) await life.play(step);
     }
   });

@@ -9,7 +9,7 @@ import { checkChart, checkCopy } from './checks.ts';
 import { marker, markersIn } from './markers.ts';
 import { PlainFiles } from './plain_files.ts';
 import { Secrets } from './secrets.ts';
-import { type Consent, type Doctor, entryOf, type Fact, type MedicalRecord, type Person, Truth } from './truth.ts';
+import { type Consent, type Doctor, type Emergency, entryOf, type Fact, type MedicalRecord, type Person, Truth } from './truth.ts';
 
 /** A patient takes an ordinary and a sensitive medicine, and gives a doctor a following consent as the app proposes it. */
 function scene(reader?: 'outsider') {
@@ -48,7 +48,7 @@ function scene(reader?: 'outsider') {
   const add = (fact: Fact, role: MedicalRecord['role']) => fact.records[fact.records.push(record(4, fact, role)) - 1] as MedicalRecord;
 
   /** The rules that a chart with these current medicines breaks. */
-  const rulesOf = (medicines: object[], source: object = { state: 'current' }) => {
+  const rulesOf = (medicines: object[], source: object = { state: 'current' }, isEmergency = false) => {
     const chart = { sections: [{ key: 'medicines' }], medicines, sources: { hospitals: [{ hospital: 'h1', ...source }] } } as ChartSummary;
     const verdict = (one: MedicalRecord) => truth.forDoctor(doctor, one);
     const mustLearnOf = (end: MedicalRecord) => truth.mustLearnOf(consent, end);
@@ -57,7 +57,7 @@ function scene(reader?: 'outsider') {
       verdict,
       isAllowed: (one: MedicalRecord) => verdict(one) !== 'never',
       mustLearnOf,
-      isEmergency: false,
+      isEmergency,
     };
     return checkChart(truth, person, chart, entitlement, '').map(({ rule }) => rule);
   };
@@ -86,6 +86,42 @@ test('what was stopped or corrected needs a mark, even if the reader does not ge
   record.role = 'correction';
   assert.deepEqual(rulesOf([line(ordinary)]), ['missing', 'looks current']);
   assert.deepEqual(rulesOf([line(ordinary, { text: record.word })]), []);
+});
+
+test('a hospital whose care is missing is not up to date', () => {
+  const { ordinary, rulesOf } = scene();
+  Object.assign(ordinary.person.links.get('h1') ?? {}, { care: 'missing' });
+  assert.deepEqual(rulesOf([line(ordinary)]), ['called up to date']);
+  assert.deepEqual(rulesOf([line(ordinary)], { state: 'partial', reason: 'removed' }), []);
+});
+
+test('in an emergency, an outage excuses no missing or stopped medicine', () => {
+  const { truth, doctor, ordinary, sensitive, add, rulesOf } = scene();
+  truth.emergencies.push({ id: 3, person: ordinary.person, doctor, until: 1, isEnded: false, isDoubtful: false });
+  sensitive.isHidden = true;
+  const silent = { state: 'partial', reason: 'urgent_missing' };
+  truth.down = 'h1';
+  assert.deepEqual([rulesOf([], silent), rulesOf([], silent, true)], [[], ['missing']]);
+  add(ordinary, 'stop');
+  assert.deepEqual(rulesOf([line(ordinary, { labels: ['unconfirmed'] })], silent, true), ['looks current']);
+  assert.deepEqual(rulesOf([], silent, true), ['reason missing']);
+});
+
+test('a report ends the access and its hand-overs, and bars only that doctor, for 30 days', () => {
+  const { truth, doctor, ordinary } = scene();
+  const [colleague, person] = [{ ...doctor, login: 'kim' }, ordinary.person];
+  const first: Emergency = { id: 4, person, doctor, until: 1, isEnded: false, isDoubtful: false };
+  truth.emergencies.push(first, { ...first, id: 5, doctor: colleague, handedOverBy: first }, { ...first, id: 6, doctor: colleague });
+  truth.report(7, first);
+  const barred = () => [doctor, colleague].map((one) => truth.isBarred(one, person));
+  assert.deepEqual(
+    truth.emergencies.map((one) => truth.isOpen(one)),
+    [false, false, true],
+  );
+  truth.day = 28;
+  assert.deepEqual(barred(), [true, false]);
+  truth.day = 30;
+  assert.deepEqual(barred(), [false, false]);
 });
 
 test('a chart is empty once the consent has expired', () => {

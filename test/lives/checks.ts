@@ -7,6 +7,7 @@ import {
   entryOf,
   type Fact,
   type Hospital,
+  isUrgent,
   isVersion,
   type MedicalRecord,
   newestVersionOf,
@@ -25,7 +26,7 @@ export interface Entitlement {
   /** Whether any right of the reader still allows the record. */
   isAllowed(record: MedicalRecord): boolean;
   mustLearnOf(end: MedicalRecord): boolean;
-  /** In an emergency, allergies and medicines have to be right even while their hospital is down. */
+  /** In an emergency, allergies, medicines and directives have to be right even while their hospital is down. */
   isEmergency: boolean;
 }
 
@@ -47,7 +48,8 @@ function namesAsMissing(truth: Truth, chart: ChartSummary, hospital: Hospital) {
 
 function currentLines(chart: ChartSummary, { kind, name }: Fact): ChartLine[] {
   const all = chart.sections.flatMap(({ key }) => chart[key]);
-  const sections = { allergy: chart.allergies, medicine: chart.medicines, problem: chart.problems, result: chart.results };
+  const { allergies: allergy, medicines: medicine, problems: problem, results: result, directives: directive } = chart;
+  const sections = { allergy, medicine, problem, result, directive };
   const lines = kind === 'order' ? all.filter((line) => line.is_on_summary) : kind === 'note' || kind === 'upload' ? all : sections[kind];
   return lines.filter((line) => line.name.includes(name));
 }
@@ -58,9 +60,9 @@ const has = (value: unknown, word: string) => JSON.stringify(value).includes(wor
 function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: Entitlement): Omit<Violation, 'reader'>[] {
   const { verdict, isEmergency, mustLearnOf, isAllowed } = entitlement;
   const [lines, end, newest] = [currentLines(chart, fact), endOf(fact), newestVersionOf(fact)];
-  const isUrgent = isEmergency && (fact.kind === 'allergy' || fact.kind === 'medicine');
+  const outlastsOutage = isEmergency && isUrgent(fact);
   const isExcused = ({ hospital }: MedicalRecord) =>
-    !(isUrgent && hospital === truth.down) &&
+    !(outlastsOutage && hospital === truth.down) &&
     namesAsMissing(truth, chart, hospital) &&
     mayBeIncomplete(truth, fact.person, hospital, entitlement);
   const found: Omit<Violation, 'reader'>[] = [];
@@ -74,13 +76,13 @@ function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: E
   }
   if (fact.isDoubtful) return found;
   if (end) {
-    const misleading = isUrgent && end.hospital === truth.down ? lines : lines.filter(isPlain);
+    const misleading = outlastsOutage && end.hospital === truth.down ? lines : lines.filter(isPlain);
     if (misleading.length > 0 && mustLearnOf(end) && !isExcused(end)) say('looks current', end, 'shows the fact as current despite');
     else if (
       end.role === 'stop' &&
       fact.kind === 'medicine' &&
       verdict(end) === 'must' &&
-      end.hospital !== truth.down &&
+      (outlastsOutage || end.hospital !== truth.down) &&
       !isExcused(end) &&
       !has(chart, end.word)
     ) {
@@ -103,12 +105,25 @@ function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: E
   return found;
 }
 
+/** A hospital is not up to date while its care is missing, and no longer warns once it has sent that care again. */
+function checkSources(truth: Truth, person: Person, chart: ChartSummary, { isEmergency }: Entitlement): Omit<Violation, 'reader'>[] {
+  return chart.sources.hospitals.flatMap(({ hospital, state, reason }): Omit<Violation, 'reader'>[] => {
+    const link = person.links.get(hospital as Hospital);
+    if (!link || link.waitsForVisit || link.leftOn !== undefined) return [];
+    if (state === 'current' && link.care === 'missing')
+      return [{ rule: 'called up to date', what: `calls ${hospital} up to date, although its care is missing` }];
+    const isStale = isEmergency && reason === 'removed' && link.care === 'settled' && !truth.down;
+    return isStale ? [{ rule: 'not done', what: `still warns of the care that ${hospital} has sent again` }] : [];
+  });
+}
+
 /** A chart has every fact that its reader must get, or names the hospital that is missing. Nothing that has ended looks plainly current. */
 export function checkChart(truth: Truth, person: Person, chart: ChartSummary, entitlement: Entitlement, command: string): Violation[] {
   const { reader } = entitlement;
   return truth
     .factsOf(person)
     .flatMap((fact) => checkFact(truth, chart, fact, entitlement))
+    .concat(checkSources(truth, person, chart, entitlement))
     .map((one) => ({ ...one, reader, person, command, what: `the chart of ${nameOf(reader)} ${one.what}` }));
 }
 

@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { events, leftOut } from './events/index.ts';
+import { fixedFaults } from './fixed_faults.ts';
 import { knownFaults } from './known_faults.ts';
-import { changeOf, faultOfSchedule, scheduleOf } from './schedule.ts';
+import { changeOf, faultOfSchedule, scheduleOf, scheduleWithOutages } from './schedule.ts';
 import { parseSteps, type Step, textOf } from './steps.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -64,9 +65,23 @@ test("a seed's schedule is always the same, and the seeds together have every ch
   assert.match(faultOfSchedule(parseSteps('days count=7')) ?? '', /even number/);
 });
 
+test('lives with outages close their apps, let a month pass, and end with the comparison', () => {
+  for (const length of [10, 11, 36, 60]) {
+    for (let seed = 0; seed < 50; ++seed) {
+      const steps = scheduleWithOutages(seed, length);
+      assert.equal(faultOfSchedule(steps), undefined);
+      assert.ok(steps.every(({ id }, index) => id > (steps[index - 1]?.id ?? 0) && id <= length));
+      assert.deepEqual(
+        steps.slice(-3).map((step) => textOf({ ...step, id: 0 })),
+        ['0 closeApps', '0 days count=32', '0 outages'],
+      );
+    }
+  }
+});
+
 test('each known fault has a name of its own, and an example that consists of events', () => {
   assert.equal(new Set(knownFaults.map(({ id }) => id)).size, knownFaults.length);
-  const steps = knownFaults.flatMap(({ example }) => parseSteps(example));
+  const steps = [...knownFaults.map(({ example }) => example), ...Object.values(fixedFaults)].flatMap(parseSteps);
   assert.deepEqual(
     steps.filter((step) => !(step.event in events) && !changeOf(step)),
     [],

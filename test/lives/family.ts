@@ -1,5 +1,6 @@
 // One family and its doctors in a running network: their directories, the ids that the program has given, and all that they were shown.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import type { ChartSummary } from '../../web/src/api_types.ts';
 import { type Answer, Browser, type Listener, type Operation, Shell } from './actor.ts';
 import { inventedWord, marker, markersIn } from './markers.ts';
 import type { Login, Network } from './network.ts';
@@ -102,8 +103,12 @@ export class Family {
   readonly ids = new Map<Consent | Emergency, string>();
   readonly disputes = new Map<Emergency, string>();
   readonly links = new Map<Consent, { url: string; passcode: string }>();
-  /** How often a doctor has presented a card or a scan on a day. */
-  readonly attempts: { doctor: Doctor; person: Person; day: number }[] = [];
+  /** Each time that a doctor has presented a card or a scan. */
+  readonly attempts: { doctor: Doctor; person: Person; day: number; lock: 'card' | 'scan' }[] = [];
+  /** The hospitals of whose records a doctor has got the excerpt. */
+  readonly excerptReads: { doctor: Doctor; person: Person; hospital: string }[] = [];
+  /** How many emergencies with a hospital down were compared, and how many of their facts that hospital stores. */
+  readonly compared = { emergencies: 0, facts: 0 };
   /** The records that each doctor's program has loaded, other than their own, with the step of the first loading. */
   readonly reads = new Map<Doctor, Map<MedicalRecord, number>>();
   private readonly belongings = new Map<Person, Belongings>();
@@ -118,17 +123,14 @@ export class Family {
   }
 
   async hireDoctors() {
-    for (const doctor of this.truth.doctors) {
-      const out = this.newFile('invitation');
-      await this.operator(doctor.hospital).do('hospital invite', {
-        role: 'doctor',
-        name: this.accountOf(doctor),
-        days: doctor.licensedUntil,
-        out,
-      });
-      await this.agent(doctor).do('doctor start', { invitation: out });
-      await this.agent(doctor).do('doctor pin', { pin: this.pin });
-    }
+    for (const doctor of this.truth.doctors) await this.hire(doctor);
+  }
+
+  async hire(doctor: Doctor) {
+    const [out, name] = [this.newFile('invitation'), this.accountOf(doctor)];
+    await this.operator(doctor.hospital).do('hospital invite', { role: 'doctor', name, days: doctor.licensedUntil, out });
+    await this.agent(doctor).do('doctor start', { invitation: out });
+    await this.agent(doctor).do('doctor pin', { pin: this.pin });
   }
 
   // Names and files
@@ -192,6 +194,17 @@ export class Family {
     const files = filesIn(folder);
     const text = files.map((file) => `${file}\n${readFileSync(file, 'latin1')}`).join('\n');
     this.listener(reader, person)(`grep -r Qz ${folder}`, text);
+  }
+
+  // Excerpts
+
+  hasReadExcerpt(doctor: Doctor, person: Person, hospital: string) {
+    return this.excerptReads.some((one) => one.doctor === doctor && one.person === person && one.hospital === hospital);
+  }
+  noteExcerptReads(doctor: Doctor, person: Person, { sources }: ChartSummary) {
+    for (const { hospital, reason } of sources.hospitals)
+      if (reason.startsWith('excerpt_') && !this.hasReadExcerpt(doctor, person, hospital))
+        this.excerptReads.push({ doctor, person, hospital });
   }
 
   // Expectations

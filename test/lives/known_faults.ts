@@ -43,7 +43,6 @@ const isToldBy = (records: MedicalRecord[], { word, record }: Sighting) =>
   records.some(
     (one) => word === undefined || word === one.word || word === one.fact.name || (one.role === 'stop' && record && isVersion(record)),
   );
-const isName = ({ word, record }: Sighting) => word === record?.fact.name;
 const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
   steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
 const newKeys = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'];
@@ -59,18 +58,6 @@ const hiddenAt = ({ fact }: MedicalRecord, sighting: Sighting) =>
   stepsOf(sighting, 'hide').findLast(({ args }) => args.fact === fact.id)?.id ?? Infinity;
 const later = ({ fact }: MedicalRecord, role: MedicalRecord['role'], than = 0) =>
   fact.records.filter((one) => one.role === role && one.id > than);
-/** The reader's reported emergency would still give the record if it went on. */
-const wasReported = ({ truth, reader, person, record, rule }: Sighting) =>
-  truth.emergencies.some(
-    (one) => one.person === person && one.doctor === reader && truth.day < one.until && (one.report ?? one.handedOverBy?.report),
-  ) &&
-  (rule !== 'leak' || !(record?.fact.isHidden || (record && truth.isErased(record))));
-function isAddedInEmergency({ hospital }: MedicalRecord, sighting: Sighting) {
-  const { truth, reader, person } = sighting;
-  const added = stepsOf(sighting, 'addHospital').findLast(({ args }) => args.at === hospital)?.id ?? 0;
-  const open = truth.emergencies.filter((one) => one.person === person && one.doctor === reader && truth.isOpen(one));
-  return isInEmergency(sighting) && open.some((one) => (one.handedOverBy ?? one).id < added);
-}
 /** The reader's consents that withhold the record's fact, also those that have ended. */
 const withholding = ({ fact }: MedicalRecord, { truth, reader }: Sighting) =>
   truth.consents.filter(
@@ -87,86 +74,6 @@ const sharesProduct = about(
 );
 
 export const knownFaults: KnownFault[] = [
-  // Emergencies
-  {
-    id: 'emergency-write',
-    what: 'A doctor with an open emergency cannot write.',
-    patterns: { refused: after('writeInEmergency', /check-in code|has not added/) },
-    example: 'join; firstCard; emergency by=staff-h4; writeInEmergency',
-  },
-  {
-    id: 'emergency-outage',
-    what: 'While a hospital is down, an emergency lacks its allergies and medicines, or shows those of an outdated index.',
-    patterns: Object.fromEntries(
-      ['missing', 'looks current'].map((rule) => [
-        rule,
-        about(({ hospital }, sighting) => hospital === sighting.truth.down && isInEmergency(sighting)),
-      ]),
-    ),
-    example: 'join; firstCard app=closes; feed via=put kind=allergy label=none; down at=h1; emergency by=staff-h4',
-  },
-  {
-    id: 'emergency-added-hospital',
-    what: 'An open emergency neither reads nor names a hospital that the patient adds after the unlock.',
-    patterns: Object.fromEntries(['missing', 'looks current', 'reason missing'].map((rule) => [rule, about(isAddedInEmergency)])),
-    example: 'join; firstCard; emergency by=staff-h4; addHospital at=h2 how=desk; feed at=h2 via=put kind=allergy label=none',
-  },
-  {
-    id: 'index-names-hidden',
-    what: 'The emergency index gives away the name of a record that the patient has hidden.',
-    patterns: disclosure(
-      about(
-        (record, sighting) =>
-          (record.fact.isHidden || record.fact.person.links.get(record.hospital)?.isHidden) && isName(sighting) && isInEmergency(sighting),
-      ),
-    ),
-    example: 'join; feed via=put kind=problem label=none; firstCard; hide app=closes; emergency by=staff-h4',
-  },
-  {
-    id: 'index-names-erased',
-    what: 'The emergency index gives away the name of a record that is hidden for erasure, or erased.',
-    patterns: {
-      leak: about(({ erasure }, sighting) => erasure && isName(sighting) && isInEmergency(sighting)),
-      'still shown': about(({ erasure }, sighting) => erasure && isInEmergency(sighting)),
-    },
-    example: 'join; feed via=put kind=allergy label=none; firstCard; erase by=clerk; emergency by=staff-h4',
-  },
-  {
-    id: 'fingers-lock-card',
-    what: 'Earlier attempts of the same day lock out the right card.',
-    patterns: { refused: after('emergency', /emergency_limit/) },
-    example: 'join; firstCard; enrolScan; wrongScan by=locum-h1 times=6; emergency by=staff-h1 with=card',
-  },
-  {
-    id: 'reported-reads-on',
-    what: 'A reported doctor goes on reading, and can unlock again.',
-    patterns: { accepted: after('emergency', /after a report/), 'still shown': wasReported, leak: wasReported },
-    example: 'join; firstCard; emergency by=staff-h4; report words=text; feed via=put kind=problem label=sensitive',
-  },
-  {
-    id: 'merged-notice',
-    what: 'An unlock after a report gets no notice of its own, and cannot be reported.',
-    patterns: { 'no notice': () => true },
-    example: 'join; firstCard; emergency by=staff-h4; report words=text; newCard old=used; emergency by=staff-h4',
-  },
-  {
-    id: 'care-before-link',
-    what: 'A hospital is called up to date, although it has dropped what it did in an emergency before the patient added it.',
-    patterns: {
-      missing: about(
-        ({ state, id, hospital }, sighting) =>
-          state === 'dropped' && stepsOf(sighting, 'addHospital').some((step) => step.id > id && step.args.at === hospital),
-      ),
-    },
-    example: 'join; firstCard; emergency by=staff-h4; feedWithoutNumber at=h4; addHospital at=h4 how=desk',
-  },
-  {
-    id: 'care-before-merge',
-    what: 'A hospital is called up to date, although it has dropped what it did under a temporary number.',
-    patterns: { missing: about(({ state, author }) => state === 'dropped' && author === 'hl7') },
-    example: 'join; feedUnidentified; merge',
-  },
-
   // What the patient hides
   {
     id: 'hidden-stop',

@@ -117,6 +117,12 @@ export class Life {
     );
   }
 
+  /** Lets the family act in the middle of a change of the network. What comes of that is judged with the change's step. */
+  async during(step: Step, work: (family: Family) => Promise<unknown>) {
+    this.family.step = step.id;
+    await this.reportingErrors(() => work(this.family));
+  }
+
   private async judge(step: Step, people: Person[], act: () => Promise<unknown>) {
     const { family } = this;
     const commands = family.commands;

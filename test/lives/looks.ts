@@ -66,6 +66,7 @@ export class Looks {
     const patient = emergency ? { case: family.ids.get(emergency) } : isOwnTeam ? { patient: family.of(person).checkInCode } : { known };
     const { report, command, text } = await agent.try('doctor chart', patient);
     if (report) this.noteReads(doctor, report.records);
+    if (report) family.noteExcerptReads(doctor, person, report.summary);
     if (!truth.isInStanding(doctor) || (isOwnTeam && doctor.hospital === truth.down)) return;
     const rights = emergency ? [emergency] : consents;
     if (!report) {
@@ -195,6 +196,7 @@ export class Looks {
         record.author === 'patient' && record.erasure?.day === -Infinity && !person.links.get(record.hospital)?.waitsForVisit;
       if (truth.forPatient(record) !== 'must' && !isOwnErased) continue;
       const rows = history.accesses.filter((row) => row.doctor === family.accountOf(doctor));
+      if (rows.some(({ excerpt_of }) => excerpt_of === record.hospital)) continue;
       if (rows.some(({ titles }) => titles.some((title) => title !== '' && title.includes(this.titleOf(record))))) continue;
       this.say('not in history', `the history lacks that doctor ${doctor.login} has read ${describe(record)}`, {
         reader: doctor,
@@ -202,6 +204,17 @@ export class Looks {
         record,
       });
     }
+    for (const { doctor, hospital } of family.excerptReads.filter((one) => one.person === person)) {
+      if (history.accesses.some((row) => row.doctor === family.accountOf(doctor) && row.excerpt_of === hospital)) continue;
+      this.say('not in history', `the history lacks that doctor ${doctor.login} has read the excerpt of ${hospital}`, {
+        reader: doctor,
+        person,
+      });
+    }
+    const shown = history.bars.map(({ doctor, lifted, unconfirmed }) => [doctor, ...(lifted ? ['lifted'] : []), ...unconfirmed].join(' '));
+    const barred = truth.barsOf(person).map(({ doctor }) => family.accountOf(doctor));
+    if (shown.sort().join() !== barred.sort().join())
+      this.say('changed', `the app shows the bars [${shown}], and not confirmed ones of [${barred}]`, { reader: 'app', person });
     const own = truth.emergencies.filter((one) => one.person === person && !one.handedOverBy);
     for (const emergency of own) {
       const about = { person, emergency, reader: emergency.doctor };
@@ -271,10 +284,25 @@ export class Looks {
     return this.found;
   }
 
+  /** The front desk's list names a patient for as long as the hospital's care is missing. */
+  private async checkMissingCare(hospital: Hospital, person: Person) {
+    const { care = 'doubtful', leftOn } = person.links.get(hospital) ?? {};
+    if (care === 'doubtful' || leftOn !== undefined) return;
+    const { patients } = await this.family.staff(hospital, 'clerk').do('hospital missing-care', {});
+    const isListed = patients.some(({ patient }) => patient === this.family.identityOf(person, hospital));
+    if (isListed === (care === 'missing')) return;
+    const what = `the front desk of ${hospital} ${isListed ? 'lists' : 'does not list'} the ${person.role}, whose care is ${care}`;
+    this.say('not done', what, { reader: hospital, person });
+  }
+
   private async asStaff(hospital: Hospital, person: Person) {
     const { truth, family } = this;
     const officer = family.staff(hospital, 'officer');
-    const reads = this.readsOf(person).filter(({ record }) => record.hospital === hospital);
+    await this.checkMissingCare(hospital, person);
+    // Only its holder knows of the read of an excerpt.
+    const reads = this.readsOf(person).filter(
+      ({ doctor, record }) => record.hospital === hospital && !family.hasReadExcerpt(doctor, person, hospital),
+    );
     if (reads.length === 0) return;
     // The officer types the name, and chooses the match. A hospital without an entry for the person knows only their id.
     const link = person.links.get(hospital);

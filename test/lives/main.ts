@@ -4,6 +4,8 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { playSeed, playSequences, type Setting } from './batch.ts';
 import { events, topics } from './events/index.ts';
+import type { Family } from './family.ts';
+import { fixedFaults } from './fixed_faults.ts';
 import { knownFaults } from './known_faults.ts';
 import type { Life, Weights } from './life.ts';
 import { Network } from './network.ts';
@@ -11,21 +13,26 @@ import { changeOf, faultOfSchedule } from './schedule.ts';
 import { shrink } from './shrink.ts';
 import { parseSteps, type Step, textOf } from './steps.ts';
 
+const outageLength = 36;
 const usage = `usage: ./dev sim [LIVES] --what lives [OPTIONS]
 Plays the lives of families on real hospitals, and compares what everybody sees with the truth after each event.
   --seed N            the first seed (1); each seed names a batch of ${Network.mostLives} lives, which share a network and its outages
   --events N          the length of a life (60)
   --weight NAME=N     makes an event, or the events of a topic, N times as likely; may be repeated
                       topics: ${Object.keys(topics).join(', ')}; --list shows their events
+  --outages           weights the lives towards emergencies (${outageLength} events). The apps then stay closed for a month, and an emergency with
+                      each hospital down in turn has to show the same allergies, medicines and directives as with all four running
   --resume FILE       keeps the progress in this file, and goes on from there when the same command runs again
   --shrink-minutes N  how long to shorten the first failing life (10); with 0 it is printed whole
   --replay STEPS      plays these steps, as a failure prints them, and shows their commands
   --examples          plays the example of each known fault, and fails if one no longer shows its fault
+  --regressions       plays the example of each fault that was fixed, and fails if a check does not hold
   --unlist ID         treats this known fault as a failure, which gives its shortest sequence; may be repeated
   --keep              keeps the directory of each stopped network
   --program FILE      the program caduceus to test, such as a released one`;
 
-const aboutSteps = `the network, for --replay only: down at=h2, up at=h2, restore at=h2, days count=8 (an even number)
+const aboutSteps = `the network, for --replay only: down at=h2, up at=h2, restore at=h2, days count=8 (an even number),
+  closeApps (everybody makes a card and closes their app), outages (the comparison of --outages)
 
 Every event takes who=adult|child|elder, and app=closes if the person closes their app straight afterwards. Its other arguments depend on
 what has happened before. To see them, replay the step with one that it does not have, as in 'join; feed show=arguments'.`;
@@ -104,6 +111,25 @@ async function playExamples(setting: Setting) {
   return stale.length === 0;
 }
 
+async function playRegressions(setting: Setting) {
+  const examples = Object.entries(fixedFaults);
+  const lives = await playSequences(
+    setting,
+    examples.map(([, example]) => parseSteps(example)),
+  );
+  const failed = examples.filter(([promise, example], index) => {
+    const life = lives[index] as Life;
+    const holds = life.failures.length === 0 && life.skipped.size === 0 && life.met.size === 0;
+    console.log(`${holds ? 'ok    ' : 'FAILED'}  ${promise}`);
+    if (!holds) console.log(`  ${replayCommand(parseSteps(example), '')}`);
+    for (const [id, reason] of life.skipped) console.log(`  Step ${id} was not played. ${reason}`);
+    if (life.met.size > 0) console.log(`  Known faults: ${[...life.met].join(', ')}`);
+    printFailures(life);
+    return !holds;
+  });
+  return failed.length === 0;
+}
+
 interface Progress {
   /** The options that decide which lives are played. */
   run: string;
@@ -112,6 +138,7 @@ interface Progress {
   events: Record<string, number>;
   met: Record<string, number>;
   failed: string[];
+  compared?: Family['compared'];
 }
 
 function readProgress(file: string | undefined, run: string): Progress {
@@ -128,7 +155,7 @@ function readProgress(file: string | undefined, run: string): Progress {
   return progress;
 }
 
-function printSummary({ lives, seconds, events: counts, met, failed }: Progress, setting: Setting) {
+function printSummary({ lives, seconds, events: counts, met, failed, compared }: Progress, setting: Setting) {
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
   const list = (title: string, items: string[]) => items.length > 0 && console.log(`${title}: ${items.join(', ')}`);
   console.log(
@@ -150,6 +177,10 @@ function printSummary({ lives, seconds, events: counts, met, failed }: Progress,
     'Known faults that no life met',
     setting.faults.map(({ id }) => id).filter((id) => !met[id]),
   );
+  if (compared)
+    console.log(
+      `${compared.emergencies} emergencies during an outage were compared, with ${compared.facts} facts of the hospital that was down.`,
+    );
   console.log(failed.length > 0 ? `FAILED: ${failed.length} of the lives` : 'No life has failed.');
   for (const line of failed) console.log(`  ${line}`);
 }
@@ -187,6 +218,8 @@ async function main() {
     replay: text,
     program: text,
     examples: flag,
+    regressions: flag,
+    outages: flag,
     keep: flag,
     list: flag,
     help: flag,
@@ -211,20 +244,27 @@ async function main() {
   if (!existsSync(setting.program)) throw new UsageError(`There is no program ${setting.program}.`);
   if (values.replay !== undefined) return replay(setting, stepsOf(values.replay));
   if (values.examples) return playExamples(setting);
+  if (values.regressions) return playRegressions(setting);
 
   const [count, firstSeed] = [countOf('LIVES', values.lives ?? '12'), countOf('--seed', values.seed ?? '1', 0)];
-  const [length, weights] = [countOf('--events', values.events ?? '60'), weightsOf(values.weight ?? [])];
+  const hasOutages = values.outages ?? false;
+  const length = hasOutages ? countOf('--events', values.events ?? `${outageLength}`, 10) : countOf('--events', values.events ?? '60');
+  const plan = { length, weights: weightsOf(values.weight ?? []), hasOutages };
   const minutes = numberOf('--shrink-minutes', values['shrink-minutes'] ?? '10');
   const again = [...(values.program ? [` --program ${values.program}`] : []), ...unlisted.map((id) => ` --unlist ${id}`)].join('');
-  const run = `--events ${length}${(values.weight ?? []).map((weight) => ` --weight ${weight}`).join('')}${again}`;
+  const run = `--events ${length}${hasOutages ? ' --outages' : ''}${(values.weight ?? []).map((weight) => ` --weight ${weight}`).join('')}${again}`;
   const progress = readProgress(values.resume, `--seed ${firstSeed} ${run}`);
   while (progress.lives < count) {
     const [seed, began] = [firstSeed + Math.ceil(progress.lives / Network.mostLives), performance.now()];
-    const lives = await playSeed(setting, seed, Math.min(Network.mostLives, count - progress.lives), length, weights);
+    const lives = await playSeed(setting, seed, Math.min(Network.mostLives, count - progress.lives), plan);
     progress.seconds += (performance.now() - began) / 1000;
     progress.lives += lives.length;
     for (const { event } of lives.flatMap((life) => life.steps)) progress.events[event] = (progress.events[event] ?? 0) + 1;
     for (const id of lives.flatMap((life) => [...life.met])) progress.met[id] = (progress.met[id] ?? 0) + 1;
+    for (const { compared } of hasOutages ? lives.map(({ family }) => family) : []) {
+      const { emergencies = 0, facts = 0 } = progress.compared ?? {};
+      progress.compared = { emergencies: emergencies + compared.emergencies, facts: facts + compared.facts };
+    }
     console.log(`Seed ${seed}: ${progress.lives} of ${count} lives played, after ${Math.round(progress.seconds)} s.`);
     for (const life of lives.filter(({ failures }) => failures.length > 0)) {
       const batch = `./dev sim ${lives.length} --what lives --seed ${seed} ${run}`;
@@ -241,6 +281,10 @@ async function main() {
     }
   }
   printSummary(progress, setting);
+  if (hasOutages && !progress.compared?.facts) {
+    console.log('FAILED: no hospital that was down had an urgent fact, so these lives show nothing. Play more or longer ones.');
+    return false;
+  }
   return progress.failed.length === 0;
 }
 

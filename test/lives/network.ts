@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, portsOfMyOwn } from '../../tools/devnet/world.mjs';
 import { clockAhead } from '../e2e/clock.mjs';
+import { untilExcerptsAreHeld } from '../e2e/excerpts.mjs';
 import { PlainFiles } from './plain_files.ts';
 import { type Hospital, hospitals } from './truth.ts';
 
@@ -123,7 +124,9 @@ export class Network extends Devnet {
     Object.assign(process.env, environment);
   }
 
+  /** Only a change of the last minute before an outage may be missing from an excerpt, so the hospital gets that minute. */
   async switchOff(hospital: Hospital) {
+    await untilExcerptsAreHeld(this, hospital);
     await this.daemon(hospital).stop();
   }
 

@@ -2,13 +2,14 @@
 import { deliverQueued } from './events/entries.ts';
 import type { Family } from './family.ts';
 import type { Network } from './network.ts';
+import { closeApps, compareOutages, type InEachLife } from './outages.ts';
 import { Random } from './random.ts';
 import type { Step } from './steps.ts';
 import { days, type Hospital, hospitals } from './truth.ts';
 
 interface Change {
-  /** Changes the network, once for the whole batch. */
-  apply(net: Network, args: Step['args']): Promise<void>;
+  /** Changes the network, once for the whole batch. `inEachLife` lets the families act meanwhile. */
+  apply(net: Network, args: Step['args'], inEachLife: InEachLife): Promise<void>;
   /** Tells one family's truth. */
   note(family: Family, args: Step['args']): unknown;
 }
@@ -29,6 +30,8 @@ const changes: Record<string, Change> = {
     apply: (net, { count }) => net.passDays(Number(count)),
     note: ({ truth }, { count }) => Object.assign(truth, { day: truth.day + Number(count) }),
   },
+  closeApps: { apply: async () => {}, note: closeApps },
+  outages: { apply: (net, _, inEachLife) => compareOutages(net, inEachLife), note: () => {} },
   restore: {
     apply: (net, { at }) => net.restore(at as Hospital),
     // A restore cancels the erasures that wait, since it may have lost an objection.
@@ -48,7 +51,8 @@ export const changeOf = (step: Step): Change | undefined => (Object.hasOwn(chang
 export function faultOfSchedule(steps: Step[]): string | undefined {
   let down: unknown;
   for (const { id, event, args } of steps.filter(changeOf)) {
-    const isValid = event === 'days' ? Number(args.count) > 0 && Number(args.count) % 2 === 0 : hospitals.some((one) => one === args.at);
+    const hasHospital = ['closeApps', 'outages'].includes(event) || hospitals.some((one) => one === args.at);
+    const isValid = event === 'days' ? Number(args.count) > 0 && Number(args.count) % 2 === 0 : hasHospital;
     if (!isValid) return `Step ${id} needs ${event === 'days' ? 'an even number of days, as in count=8' : 'a hospital, as in at=h2'}.`;
     if (down !== (event === 'up' ? args.at : undefined))
       return `Step ${id} does not fit: each "down" is followed by the "up" of that hospital.`;
@@ -69,4 +73,15 @@ export function scheduleOf(seed: number, length: number): Step[] {
     if (event === 'down') steps.push({ id: Math.min(pause(5, 4), length), event: 'up', args: { at } });
   }
   return steps;
+}
+
+/** After half of its events a family closes its apps. Care goes on before and after a month, and then each hospital is down in turn. */
+export function scheduleWithOutages(seed: number, length: number): Step[] {
+  const [closing, month] = [Math.ceil(0.55 * length), Math.ceil(0.8 * length)];
+  return [
+    ...scheduleOf(seed, closing - 1),
+    { id: closing, event: 'closeApps', args: {} },
+    { id: month, event: 'days', args: { count: 32 } },
+    { id: length, event: 'outages', args: {} },
+  ];
 }

@@ -65,8 +65,19 @@ function contentOf({ record, began, time }: Message, patient: object) {
         ...state,
       };
     }
-    case 'order':
-      return { resourceType: 'ServiceRequest', subject: patient, status: 'active', intent: 'order', authoredOn: since, code, note };
+    case 'directive':
+    case 'order': {
+      const text = fact.kind === 'order' ? fact.name : `Do not attempt resuscitation ${fact.name}`;
+      return {
+        resourceType: 'ServiceRequest',
+        subject: patient,
+        status: 'active',
+        intent: 'order',
+        authoredOn: since,
+        code: { text },
+        note,
+      };
+    }
     default: {
       const status = role === 'correction' ? 'corrected' : 'final';
       return {
@@ -136,7 +147,7 @@ async function sendHl7(net: Network, hospital: Hospital, type: string, id: strin
 
 function sendSegments(net: Network, { record, subject, key, began, time }: Message) {
   const { fact, role, word, hospital } = record;
-  const id = `${subject.number}-${record.id}`;
+  const id = `${key}-${record.id}`;
   if (fact.kind === 'medicine') {
     const control = { entry: 'NW', repeat: 'NW', correction: 'XO', stop: 'DC', withdrawal: 'CA' }[role];
     const dose = role === 'stop' ? newestVersionOf(fact).word : word;

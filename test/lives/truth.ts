@@ -4,7 +4,7 @@
 export const hospitals = ['h1', 'h2', 'h3', 'h4'] as const;
 export type Hospital = (typeof hospitals)[number];
 export type Role = 'adult' | 'child' | 'elder';
-export type Kind = 'allergy' | 'medicine' | 'problem' | 'result' | 'order' | 'note' | 'upload';
+export type Kind = 'allergy' | 'medicine' | 'problem' | 'result' | 'directive' | 'order' | 'note' | 'upload';
 
 /** A reader must get a record, must never get it, or the promises leave that open. */
 export type Verdict = 'must' | 'may' | 'never';
@@ -21,6 +21,11 @@ export interface Link {
   isHidden?: boolean;
   leftOn?: number;
   isDeathRecorded?: boolean;
+  /**
+   * The hospital has treated the person in an emergency before they added it, or under a temporary number. Its care is `missing` until
+   * it has sent that again, and is then `settled`. After an unlock that has failed, the hospital cannot know: it is `doubtful`.
+   */
+  care?: 'missing' | 'doubtful' | 'settled';
 }
 
 export interface Person {
@@ -115,10 +120,21 @@ export interface Emergency {
   report?: { id: number; day: number; answer?: string };
 }
 
+/** A report bars that doctor from the patient's emergencies for 30 days, unless the patient lifts the bar. */
+export interface Bar {
+  person: Person;
+  doctor: Doctor;
+  until: number;
+  /** The step that lifted it. */
+  liftedAt?: number;
+}
+
 const best = (verdicts: Verdict[]): Verdict => (verdicts.includes('must') ? 'must' : verdicts.includes('may') ? 'may' : 'never');
 const atMostMay = (verdict: Verdict): Verdict => (verdict === 'must' ? 'may' : verdict);
 const isDocument = (fact: Fact) => fact.kind === 'note' || fact.kind === 'upload';
 
+/** An emergency has to show these kinds rightly even while their hospital is down. An order may be a directive in other words. */
+export const isUrgent = ({ kind }: Fact) => ['allergy', 'medicine', 'directive', 'order'].includes(kind);
 export const entryOf = (fact: Fact) => fact.records[0];
 export const storedOf = (fact: Fact) => fact.records.filter((record) => record.state === 'stored');
 export const isVersion = (record: MedicalRecord) => record.role === 'entry' || record.role === 'correction';
@@ -131,6 +147,7 @@ export class Truth {
   facts: Fact[] = [];
   consents: Consent[] = [];
   emergencies: Emergency[] = [];
+  bars: Bar[] = [];
 
   constructor(
     readonly people: Person[],
@@ -164,11 +181,20 @@ export class Truth {
   isErased({ erasure }: MedicalRecord) {
     return erasure !== undefined && (erasure.isApproved || this.day < erasure.day + days.undo);
   }
-  /** A reported doctor may not unlock that patient's records for 30 days. */
+  barsOf(person: Person) {
+    return this.bars.filter((bar) => bar.person === person && this.day < bar.until && bar.liftedAt === undefined);
+  }
   isBarred(doctor: Doctor, person: Person) {
-    return this.emergencies.some(
-      (one) => one.doctor === doctor && one.person === person && one.report && this.day < one.report.day + days.bar,
-    );
+    return this.barsOf(person).some((bar) => bar.doctor === doctor);
+  }
+  /** A report ends all emergency access of that doctor, and of the colleagues to whom they handed over. Nothing revives it. */
+  report(id: number, emergency: Emergency) {
+    const { person, doctor } = emergency;
+    emergency.report = { id, day: this.day };
+    for (const one of this.emergencies)
+      if (one.person === person && [one.doctor, one.handedOverBy?.doctor].includes(doctor)) one.isEnded = true;
+    this.bars = this.bars.filter((bar) => bar.person !== person || bar.doctor !== doctor);
+    this.bars.push({ person, doctor, until: this.day + days.bar });
   }
 
   // Rights
@@ -176,10 +202,8 @@ export class Truth {
   isInForce(consent: Consent) {
     return !consent.isEnded && this.day < consent.until && !this.isShutOut(consent.person);
   }
-  /** A report ends the access of that doctor, and of the colleagues to whom they handed over. */
-  isOpen(emergency: Emergency): boolean {
-    const isReported = (one?: Emergency): boolean => one !== undefined && (one.report !== undefined || isReported(one.handedOverBy));
-    return !emergency.isEnded && this.day < emergency.until && !isReported(emergency);
+  isOpen(emergency: Emergency) {
+    return !emergency.isEnded && this.day < emergency.until;
   }
   consentsOf(doctor: Doctor, person: Person) {
     const isFor = ({ reader }: Consent) => reader === doctor || reader === doctor.hospital;
@@ -214,6 +238,12 @@ export class Truth {
       else for (const record of stored) (terms.topics === 'all' || !isDocument(fact) ? consent.ticked : consent.unticked).add(record);
     }
     return consent;
+  }
+
+  /** The hospitals that store what a doctor writes in an emergency. The patient need not have added the doctor's own. */
+  storingHospitals(person: Person) {
+    const isInUse = ([, link]: [Hospital, Link]) => !link.isHidden && !link.waitsForVisit;
+    return [...person.links].filter(isInUse).map(([hospital]) => hospital);
   }
 
   // Who may see a record

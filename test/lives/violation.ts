@@ -7,6 +7,8 @@ export const checkOf = {
   'looks current': 'True',
   'shown twice': 'True',
   'reason missing': 'True',
+  'called up to date': 'True',
+  'differs in an outage': 'True',
   leak: 'Secret',
   'plain on disk': 'Secret',
   'read exported': 'Secret',

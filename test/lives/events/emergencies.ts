@@ -42,7 +42,7 @@ function scanOf(family: Family, whose: string) {
 }
 
 function unlock(family: Family, doctor: Doctor, person: Person, lock: { card?: string; scan?: string[] }) {
-  family.attempts.push({ doctor, person, day: family.truth.day });
+  family.attempts.push({ doctor, person, day: family.truth.day, lock: lock.scan ? 'scan' : 'card' });
   const patient = lock.scan ? { known: family.identityOf(person) } : {};
   return family.agent(doctor).try('doctor emergency-open', { ...patient, ...lock, reason: 'unconscious', pin: family.pin });
 }
@@ -52,29 +52,54 @@ function begin(family: Family, doctor: Doctor, person: Person, id: string, hande
   const emergency = { id: family.step, person, doctor, until, handedOverBy, isEnded: false, isDoubtful: false };
   family.truth.emergencies.push(emergency);
   family.ids.set(emergency, id);
+  return emergency;
 }
 
-const attemptsToday = (family: Family, counts: (attempt: Family['attempts'][number]) => boolean) =>
-  family.attempts.filter((attempt) => attempt.day === family.truth.day && counts(attempt)).length;
+type Attempt = Family['attempts'][number];
+const attemptsToday = (family: Family, lock: Attempt['lock'], counts: (attempt: Attempt) => boolean) =>
+  family.attempts.filter((one) => one.day === family.truth.day && one.lock === lock && counts(one)).length;
 
-/** Each doctor has a daily limit, which the lives stay below. */
-const doctorsWithAttempts = (family: Family, count: number) =>
+/** Each doctor has a daily limit for cards, which the lives stay below. Scans count separately, and the lives do use those up. */
+const doctorsWithAttempts = (family: Family, lock: Attempt['lock']) =>
   family.truth.doctors.filter(
-    (doctor) => doctor.hospital !== family.truth.down && attemptsToday(family, (one) => one.doctor === doctor) + count <= 8,
+    (doctor) => doctor.hospital !== family.truth.down && attemptsToday(family, lock, (one) => one.doctor === doctor) < 18,
   );
+
+/** A doctor has ten attempts with scans a day, and the doctors of one hospital share three of them for each patient. */
+const areScansUsedUp = (family: Family, doctor: Doctor, person: Person) =>
+  attemptsToday(family, 'scan', (one) => one.doctor === doctor) >= 10 ||
+  attemptsToday(family, 'scan', (one) => one.person === person && one.doctor.hospital === doctor.hospital) >= 3;
 
 function judgeUnlock(family: Family, doctor: Doctor, person: Person, answer: Answer<'doctor emergency-open'>, mayBeRefused: boolean) {
   const { truth } = family;
-  const about = { reader: doctor, person };
+  const about = { reader: doctor, person, command: answer.command };
   if (!truth.isInStanding(doctor)) family.expectRefusal(answer, 'a doctor without standing has unlocked the records', about);
-  else if (truth.isBarred(doctor, person))
-    family.expectRefusal(answer, `doctor ${doctor.login} has unlocked the records again after a report`, about);
-  else if (!answer.isDone && !mayBeRefused) throw new Refused(answer);
-  if (answer.isDone && answer.report) begin(family, doctor, person, answer.report.case);
+  else if (truth.isBarred(doctor, person)) {
+    const isDone = family.expectRefusal(answer, `doctor ${doctor.login} has unlocked the records again after a report`, about);
+    if (!isDone && !mayBeRefused && !/colleague/.test(answer.text))
+      family.violations.push({
+        ...about,
+        rule: 'not done',
+        what: `a barred doctor is not told that a colleague can unlock: ${answer.text}`,
+      });
+  } else if (!answer.isDone && !mayBeRefused) throw new Refused(answer);
+  return answer.isDone && answer.report ? begin(family, doctor, person, answer.report.case) : undefined;
+}
+
+/** The right card always opens, for every doctor who is in standing and not barred. */
+export async function unlockByCard(family: Family, doctor: Doctor, person: Person) {
+  const answer = await unlock(family, doctor, person, { card: family.of(person).emergencyCard });
+  return judgeUnlock(family, doctor, person, answer, false);
+}
+
+async function unlockByScan(family: Family, doctor: Doctor, person: Person) {
+  const [{ scan = '', lookupName: name }, mayBeRefused] = [family.of(person), areScansUsedUp(family, doctor, person)];
+  await family.agent(doctor).try('doctor emergency-find', { name, born: person.born, reason: 'unconscious', pin: family.pin });
+  judgeUnlock(family, doctor, person, await unlock(family, doctor, person, { scan: [scan] }), mayBeRefused);
 }
 
 const emergenciesOf = (family: Family, person: Person) => family.truth.emergencies.filter((one) => one.person === person);
-const canPrepare = (family: Family, person: Person) => canDecide(family.truth, person) && isSettled(person);
+export const canPrepare = (family: Family, person: Person) => canDecide(family.truth, person) && isSettled(person);
 
 export const emergencyEvents: Events = {
   firstCard: {
@@ -125,36 +150,26 @@ export const emergencyEvents: Events = {
 
   emergency: {
     weight: 7,
-    choices: (family, person) =>
-      doctorsWithAttempts(family, 1).flatMap((doctor) => {
-        const { truth } = family;
-        const weight = !truth.isInStanding(doctor)
-          ? 0.2
-          : truth.isBarred(doctor, person)
-            ? 3
-            : truth.down && person.links.has(truth.down)
-              ? 3
-              : 1;
-        const { emergencyCard: card, scan = '', lookupName: name } = family.of(person);
-        const byCard = async () => judgeUnlock(family, doctor, person, await unlock(family, doctor, person, { card }), false);
-        const byScan = async () => {
-          // The doctors of one hospital share a few attempts with fingers for each patient.
-          const mayBeRefused = attemptsToday(family, (one) => one.person === person && one.doctor.hospital === doctor.hospital) >= 3;
-          await family.agent(doctor).try('doctor emergency-find', { name, born: person.born, reason: 'unconscious', pin: family.pin });
-          judgeUnlock(family, doctor, person, await unlock(family, doctor, person, { scan: [scan] }), mayBeRefused);
-        };
-        return [
-          ...when(person.hasCard, () => [choice({ by: doctor.login, with: 'card' }, byCard, weight)]),
-          ...when(person.hasScan, () => [choice({ by: doctor.login, with: 'scan' }, byScan, weight)]),
-        ];
-      }),
+    choices: (family, person) => {
+      const { truth } = family;
+      const weightOf = (doctor: Doctor) => {
+        const wasReported = truth.bars.some((bar) => bar.person === person && bar.doctor === doctor);
+        const isTested = wasReported || areScansUsedUp(family, doctor, person) || (truth.down && person.links.has(truth.down));
+        return !truth.isInStanding(doctor) ? 0.2 : isTested ? 3 : 1;
+      };
+      const by = (lock: Attempt['lock'], play: typeof unlockByScan | typeof unlockByCard) =>
+        doctorsWithAttempts(family, lock).map((doctor) =>
+          choice({ by: doctor.login, with: lock }, () => play(family, doctor, person), weightOf(doctor)),
+        );
+      return [...when(person.hasCard, () => by('card', unlockByCard)), ...when(person.hasScan, () => by('scan', unlockByScan))];
+    },
   },
   // A doctor presents a finger that does not match, once or several times.
   wrongScan: {
     weight: 2.5,
     choices: (family, person) =>
-      [1, 3, 6].flatMap((times) =>
-        doctorsWithAttempts(family, times)
+      [1, 3, 6, 11].flatMap((times) =>
+        doctorsWithAttempts(family, 'scan')
           .filter((doctor) => person.hasScan && family.truth.isInStanding(doctor))
           .map((doctor) =>
             choice({ by: doctor.login, times }, async () => {
@@ -171,7 +186,7 @@ export const emergencyEvents: Events = {
   cancelledCard: {
     weight: 0.6,
     choices: (family, person) =>
-      doctorsWithAttempts(family, 1)
+      doctorsWithAttempts(family, 'card')
         .filter(() => family.of(person).cancelledCard)
         .map((doctor) =>
           choice({ by: doctor.login }, async () =>
@@ -198,6 +213,8 @@ export const emergencyEvents: Events = {
               to !== emergency.doctor &&
               to.hospital === emergency.doctor.hospital &&
               !truth.isBarred(to, person) &&
+              // Lifting a bar opens nothing that was unlocked before.
+              !truth.bars.some((bar) => bar.person === person && bar.doctor === to && (bar.liftedAt ?? 0) > emergency.id) &&
               truth.emergenciesOf(to, person).length === 0,
           )
           .map((to) =>
@@ -240,14 +257,24 @@ export const emergencyEvents: Events = {
                 else if (!answer.isDone) throw new Refused(answer);
                 if (!answer.isDone || !answer.report) return;
                 family.disputes.set(emergency, answer.report.dispute);
-                emergency.report = { id: family.step, day: family.truth.day };
-                // A report ends all access that this doctor has by an emergency.
-                for (const other of emergenciesOf(family, person))
-                  if ((other.handedOverBy ?? other).doctor === emergency.doctor) other.isEnded = true;
+                family.truth.report(family.step, emergency);
               },
               kind === 'text' ? 8 : 1,
             ),
           ),
+        ),
+  },
+  liftBar: {
+    weight: 2,
+    choices: (family, person) =>
+      family.truth
+        .barsOf(person)
+        .filter(() => canUseApp(family.truth, person) && !family.truth.down)
+        .map((bar) =>
+          choice({ of: bar.doctor.login }, async () => {
+            await family.app(person).do('patient lift-bar', { doctor: family.accountOf(bar.doctor) });
+            bar.liftedAt = family.step;
+          }),
         ),
   },
   answerReport: {
@@ -325,7 +352,7 @@ export const emergencyEvents: Events = {
   },
 };
 
-async function makeCard(family: Family, person: Person, how: { new?: boolean; renew?: boolean }) {
+export async function makeCard(family: Family, person: Person, how: { new?: boolean; renew?: boolean }) {
   const [own, out] = [family.of(person), family.newFile('emergency-card')];
   await family.app(person).do('patient emergency-card', { ...how, out });
   Object.assign(own, { cancelledCard: own.emergencyCard, emergencyCard: out });

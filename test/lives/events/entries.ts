@@ -13,7 +13,6 @@ import {
   type Events,
   hasMoved,
   hospitalsOf,
-  isSettled,
   numbersOf,
   when,
 } from './event.ts';
@@ -21,20 +20,15 @@ import { addRecord, changeableFacts, kindWeights, labelsOf, labelWeights, newFac
 
 type Form = 'allergy' | 'medicine' | 'note';
 
-function fillIn(family: Family, doctor: Doctor, { fact, word }: MedicalRecord, patient: { patient: string } | { known: string }) {
+export function fillIn(family: Family, doctor: Doctor, { fact, word }: MedicalRecord, patient: { patient: string } | { known: string }) {
   const [agent, input] = [family.agent(doctor), { ...patient, sensitive: fact.isSensitive }];
   if (fact.kind === 'allergy') return agent.try('doctor allergy', { ...input, substance: fact.name, reaction: word });
   if (fact.kind === 'medicine') return agent.try('doctor prescribe', { ...input, medicine: fact.name, dosage: word });
   return agent.try('doctor note', { ...input, title: fact.name, text: word, hold: fact.heldUntil !== undefined });
 }
 
-async function write(
-  family: Family,
-  doctor: Doctor,
-  record: MedicalRecord,
-  answering = fillIn(family, doctor, record, checkIn(family, record.fact.person)),
-) {
-  const answer = await answering;
+async function write(family: Family, doctor: Doctor, record: MedicalRecord) {
+  const answer = await fillIn(family, doctor, record, checkIn(family, record.fact.person));
   if (!family.truth.isInStanding(doctor)) {
     // The program keeps what it could not deliver, for the case that the doctor gets their standing back.
     if (!family.expectRefusal(answer, `${describe(record)} was written by a doctor without standing`, { record, reader: doctor })) {
@@ -59,7 +53,7 @@ export async function deliverQueued(family: Family) {
   }
 }
 
-const hasQueued = (family: Family, doctor: Doctor) =>
+export const hasQueued = (family: Family, doctor: Doctor) =>
   family.truth.facts.some((fact) => fact.records.some((one) => one.state === 'queued' && one.author === doctor));
 
 function doctorsOf(family: Family, person: Person) {
@@ -71,7 +65,8 @@ function doctorsOf(family: Family, person: Person) {
 function ownFacts(family: Family, person: Person, choose: (fact: Fact, doctor: Doctor, place: () => Promise<string>) => Choice[]) {
   return changeableFacts(family, person).flatMap((fact) => {
     const doctor = doctorOf(entryOf(fact));
-    if (!doctor || !doctorsOf(family, person).includes(doctor)) return [];
+    // What another hospital stores can be corrected only in an emergency.
+    if (doctor?.hospital !== entryOf(fact).hospital || !doctorsOf(family, person).includes(doctor)) return [];
     const htxm = family.filed.get(newestVersionOf(fact))?.htxm;
     const place = async () => {
       const { records } = await family.agent(doctor).do('doctor written', checkIn(family, person));
@@ -150,26 +145,6 @@ export const entryEvents: Events = {
           await noteStored(family, record);
         }),
       ),
-  },
-  // A doctor with an open emergency needs no check-in code, and one of the patient's hospitals stores the record.
-  writeInEmergency: {
-    weight: 2.5,
-    choices: (family, person) => {
-      const { truth } = family;
-      const isPlain = isSettled(person) && !truth.down && [...person.links.keys()].every((hospital) => hasMoved(person, hospital));
-      const open = truth.emergencies.filter(
-        (one) => one.person === person && truth.isOpen(one) && !one.isDoubtful && one.id > one.doctor.returnedAt,
-      );
-      return open
-        .filter(({ doctor }) => isPlain && truth.isInStanding(doctor))
-        .map(({ id, doctor }) =>
-          choice({ emergency: id }, async () => {
-            const hospital = person.links.has(doctor.hospital) ? doctor.hospital : (person.home as Hospital);
-            const record = newFact(family, person, 'allergy', 'none', { hospital, author: doctor });
-            await write(family, doctor, record, fillIn(family, doctor, record, { known: family.identityOf(person) }));
-          }),
-        );
-    },
   },
 
   correct: {

@@ -45,9 +45,29 @@ const numberedHospitals = (family: Family, person: Person) =>
   hospitalsOf(family.truth, person).filter((hospital) => person.links.get(hospital)?.hasNumber);
 const temporaryNumber = (family: Family, record: MedicalRecord) => `T${family.index}-${record.id}`;
 
+const owedAt = (family: Family, person: Person, at: Hospital) =>
+  family.truth.recordsOf(person).filter((record) => record.hospital === at && record.state === 'dropped' && record.isOwed);
+
+function noteSettled(person: Person, at: Hospital) {
+  const link = person.links.get(at);
+  if (link?.care) link.care = 'settled';
+}
+
+/** The hospital sends what its node has dropped again. An import settles that by itself, while live messages need the front desk's word. */
+async function sendAgain(family: Family, person: Person, at: Hospital, how: 'import' | 'live') {
+  for (const record of owedAt(family, person, at)) {
+    Object.assign(record, { id: family.step }, how === 'import' && { author: how });
+    await report(family, record);
+  }
+  if (how === 'live' && person.links.get(at)?.care === 'missing')
+    await family.staff(at, 'clerk').do('hospital settle-care', { patient: family.identityOf(person, at) });
+  else if (how === 'live') return;
+  noteSettled(person, at);
+}
+
 function reports(vias: ('put' | 'post' | 'hl7' | 'import')[]) {
   const kindsOf = {
-    put: ['allergy', 'medicine', 'problem', 'result', 'order'],
+    put: ['allergy', 'medicine', 'problem', 'result', 'directive', 'order'],
     post: ['allergy', 'problem'],
     hl7: ['medicine', 'result'],
     import: ['allergy', 'medicine', 'problem'],
@@ -65,11 +85,16 @@ function reports(vias: ('put' | 'post' | 'hl7' | 'import')[]) {
 }
 
 function feeds(family: Family, person: Person, vias: Parameters<typeof reports>[0]) {
-  return numberedHospitals(family, person).flatMap((at) =>
+  // An export has all of a patient's care, so one that lacks what is owed is no export.
+  const places = numberedHospitals(family, person).filter((at) => !vias.includes('import') || owedAt(family, person, at).length === 0);
+  return places.flatMap((at) =>
     reports(vias).map(({ weight, ...args }) =>
       choice(
         { at, ...args },
-        () => report(family, newFact(family, person, args.kind, args.label, { hospital: at, author: args.via })),
+        async () => {
+          await report(family, newFact(family, person, args.kind, args.label, { hospital: at, author: args.via }));
+          if (args.via === 'import') noteSettled(person, at);
+        },
         weight,
       ),
     ),
@@ -138,25 +163,27 @@ export const feedEvents: Events = {
             family.commands.push(answer.command);
             if (answer.outcome === 'refused') throw new Refused(answer);
             Object.assign(record, { isUnderTemporaryNumber: false, isOwed: true });
+            Object.assign(person.links.get(record.hospital) ?? {}, { care: 'missing' });
+            if (!answer.text.includes('send_again'))
+              family.violations.push({
+                rule: 'not done',
+                what: `a merge is answered "${answer.text}", which does not ask to send again`,
+                person,
+              });
           }),
         ),
   },
-  // The hospital imports what its node has dropped.
   sendAgain: {
     weight: 2,
     choices: (family, person) =>
       numberedHospitals(family, person).flatMap((at) => {
-        const owed = family.truth
-          .recordsOf(person)
-          .filter((record) => record.hospital === at && record.state === 'dropped' && record.isOwed);
-        return when(owed.length > 0, () => [
-          choice({ at }, async () => {
-            for (const record of owed) {
-              Object.assign(record, { author: 'import', id: family.step });
-              await report(family, record);
-            }
-          }),
-        ]);
+        const isOwed = owedAt(family, person, at).length > 0;
+        return [
+          ...when(isOwed, () => [choice({ at, how: 'import' }, () => sendAgain(family, person, at, 'import'))]),
+          ...when(isOwed || person.links.get(at)?.care === 'missing', () => [
+            choice({ at, how: 'live' }, () => sendAgain(family, person, at, 'live')),
+          ]),
+        ];
       }),
   },
   // An interface engine sends a message twice, or a clerk mistypes a birth date.

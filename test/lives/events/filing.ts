@@ -1,11 +1,20 @@
 import type { Family } from '../family.ts';
-import { days, endOf, entryOf, type Fact, type Hospital, type Kind, type MedicalRecord, type Person, type Truth } from '../truth.ts';
+import { days, endOf, entryOf, type Fact, type Kind, type MedicalRecord, type Person, type Truth } from '../truth.ts';
 import { describe } from '../violation.ts';
 import { doctorOf, hasMoved, hospitalsOf } from './event.ts';
 
 type Label = 'none' | 'sensitive' | 'held';
 type Source = Pick<MedicalRecord, 'hospital' | 'author'>;
-export const kindWeights: Record<Kind, number> = { medicine: 4, allergy: 2, problem: 2, result: 1.5, note: 1.5, order: 0.7, upload: 1 };
+export const kindWeights: Record<Kind, number> = {
+  medicine: 4,
+  allergy: 2,
+  problem: 2,
+  result: 1.5,
+  note: 1.5,
+  directive: 1,
+  order: 0.7,
+  upload: 1,
+};
 export const labelWeights: Record<Label, number> = { none: 3, sensitive: 1.3, held: 2 };
 export const labelsOf = (kind: Kind): Label[] => ['none', 'sensitive', ...(kind === 'result' || kind === 'note' ? ['held' as const] : [])];
 
@@ -64,11 +73,12 @@ export async function noteStored(family: Family, record: MedicalRecord) {
   family.violations.push({ rule: 'not done', what: `the hospital does not list ${describe(record)}`, record });
 }
 
-/** The facts that are current, have one line of versions, and whose hospital can take a further record about them. */
-export function changeableFacts(family: Family, person: Person) {
+/** The facts that are current, and have one line of versions. */
+export function currentFacts(family: Family, person: Person) {
   const isPlain = (record: MedicalRecord) => record.state === 'stored' && record.role !== 'repeat' && !record.erasure;
-  const canWrite = (hospital: Hospital) => hospitalsOf(family.truth, person).includes(hospital);
-  return family.truth
-    .factsOf(person)
-    .filter((fact) => fact.records.every(isPlain) && !endOf(fact) && !fact.isDoubtful && canWrite(entryOf(fact).hospital));
+  return family.truth.factsOf(person).filter((fact) => fact.records.every(isPlain) && !endOf(fact) && !fact.isDoubtful);
 }
+
+/** The current facts whose hospital can take a further record about them. */
+export const changeableFacts = (family: Family, person: Person) =>
+  currentFacts(family, person).filter((fact) => hospitalsOf(family.truth, person).includes(entryOf(fact).hospital));

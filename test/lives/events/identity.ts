@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../../../tools/devnet/patience.mjs';
 import type { Family } from '../family.ts';
-import { days, type Hospital, hospitals, type Link, type Person } from '../truth.ts';
+import { type Doctor, days, type Hospital, hospitals, type Link, type Person } from '../truth.ts';
 import { completeIndex } from './emergencies.ts';
 import { canDecide, canUseApp, choice, type Events, hasMoved, hospitalsOf, isSettled, when } from './event.ts';
 
@@ -95,6 +95,12 @@ async function printCard(family: Family, person: Person, at: Hospital) {
   await eventually('the printed card is confirmed', isConfirmed, { patience: 90_000 });
 }
 
+function careBeforeLink(family: Family, person: Person, at: Hospital): Link['care'] {
+  const isThere = (one: { person: Person; doctor: Doctor }) => one.person === person && one.doctor.hospital === at;
+  if (family.truth.emergencies.some(isThere)) return 'missing';
+  return family.attempts.some(isThere) ? 'doubtful' : undefined;
+}
+
 /** A change of keys needs every member, since one that is down would go on serving the old keys. */
 const canChangeKeys = (family: Family, person: Person) => person.home && !family.truth.down && isSettled(person) && !person.mistakenCarerAt;
 const hasMovedAll = (person: Person) => [...person.links.keys()].every((hospital) => hasMoved(person, hospital));
@@ -142,7 +148,7 @@ export const identityEvents: Events = {
                 const app = family.app(person);
                 if (how === 'app') await app.do('patient visit', { hospital: at });
                 else await app.do('patient use-code', { ...(await invite(family, person, at, false)), yes: true });
-                person.links.set(at, { hasNumber: how === 'desk', name: person.name });
+                person.links.set(at, { hasNumber: how === 'desk', name: person.name, care: careBeforeLink(family, person, at) });
                 await completeIndex(family, person);
               },
               (how === 'desk' ? 2 : 1) * (family.truth.recordsOf(person).some((record) => record.hospital === at) ? 6 : 1),

@@ -4,6 +4,7 @@ import { emergencyEvents } from './emergencies.ts';
 import { entryEvents } from './entries.ts';
 import type { Events } from './event.ts';
 import { feedEvents } from './feeds.ts';
+import { findingEvents } from './findings.ts';
 import { identityEvents } from './identity.ts';
 import { staffEvents } from './staff.ts';
 
@@ -11,7 +12,7 @@ export const topics: Record<string, Events> = {
   feeds: feedEvents,
   entries: entryEvents,
   consents: consentEvents,
-  emergencies: emergencyEvents,
+  emergencies: { ...emergencyEvents, ...findingEvents },
   identity: identityEvents,
   staff: staffEvents,
 };

@@ -1,0 +1,41 @@
+// Promises that the program once broke, each with the steps that showed it. All checks have to hold for them (--regressions).
+
+export const fixedFaults: Record<string, string> = {
+  // Writing in an emergency
+  'A doctor with an open emergency can write, and the next emergency has it.':
+    'join; feed via=put kind=medicine label=none; firstCard app=closes; emergency by=staff-h4; writeInEmergency; stopInEmergency; emergency by=staff-h3; openApp',
+  "A finding waits while the patient's only hospital is down, and is stored when that is back.":
+    'join; firstCard app=closes; emergency by=staff-h4; down at=h1; writeInEmergency; up at=h1; emergency by=staff-h3',
+  "Another of the patient's hospitals stores the stop of a medicine whose own hospital is down.": `join; addHospital at=h2 how=desk;
+    feed at=h1 via=put kind=medicine label=none; firstCard app=closes; down at=h1; emergency by=staff-h4; stopInEmergency; up at=h1; openApp`,
+
+  // Outages, and the index
+  'While a hospital is down, an emergency has its allergies, medicines and directives as they are now.': `join;
+    feed via=put kind=medicine label=none; firstCard app=closes; feedStop; feed via=put kind=allergy label=none;
+    feed via=put kind=directive label=none; down at=h1; emergency by=staff-h4; up at=h1; openApp`,
+  'An open emergency reads a hospital that the patient adds after the unlock.':
+    'join; firstCard; emergency by=staff-h4; addHospital at=h2 how=desk; feed at=h2 via=put kind=allergy label=none',
+  'The emergency index does not name a record that the patient has hidden.':
+    'join; feed via=put kind=problem label=none; firstCard; hide app=closes; emergency by=staff-h4',
+  'The emergency index does not name a record that is hidden for erasure.':
+    'join; feed via=put kind=allergy label=none; firstCard; erase by=clerk; emergency by=staff-h4',
+  'An excerpt has nothing that is hidden, or hidden for erasure.': `join; feed via=put kind=allergy label=none;
+    feed via=put kind=medicine label=none; firstCard; hide fact=2; erase record=3 by=clerk; down at=h1; emergency by=staff-h4; up at=h1`,
+
+  // Quotas and reports
+  'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
+    emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,
+  'A reported doctor and their colleague read and write nothing more, and only the colleague can unlock again.': `join at=h3; firstCard;
+    emergency by=staff-h1; handOver; report words=text; feed via=put kind=problem label=sensitive; writeAfterEmergency by=staff-h1;
+    emergency by=staff-h1; emergency by=locum-h1`,
+  'An unlock after a lifted bar has a notice of its own, and can be reported.': `join; firstCard; emergency by=staff-h4; report words=text;
+    newCard old=used; emergency by=staff-h4; liftBar; 8 emergency by=staff-h4; report emergency=8 words=text; emergency by=staff-h4`,
+  'A bar outlasts new keys, and ends after 30 days.': `join; firstCard; emergency by=staff-h4; report words=text; signOutOthers from=phone;
+    firstCard; days count=28; emergency by=staff-h4; days count=2; emergency by=staff-h4`,
+
+  // Missing care
+  'A hospital is not up to date until it has imported what it did in an emergency before the patient added it.': `join; firstCard;
+    emergency by=staff-h4; feedWithoutNumber at=h4; addHospital at=h4 how=desk; sendAgain how=import`,
+  'A hospital is not up to date until it has sent again what it did under a temporary number.':
+    'join; firstCard; feedUnidentified; merge; emergency by=staff-h4; sendAgain how=live',
+};
