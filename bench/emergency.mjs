@@ -6,6 +6,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { programOf, releases } from "../test/compat/releases.mjs";
 import { addEmergencyPatient, confirmEmergency } from "../test/e2e/emergency_patient.mjs";
+import { untilExcerptsAreHeld } from "../test/e2e/excerpts.mjs";
 import { DoctorApp } from "../test/e2e/history/doctor_app.mjs";
 import { RoundTrips } from "../test/e2e/round_trips.mjs";
 import { networkWith } from "../test/e2e/slow_links.mjs";
@@ -15,7 +16,7 @@ import { Devnet, hospitals, portsOfMyOwn } from "../tools/devnet/world.mjs";
 import { cpuOf } from "./history/old_network.mjs";
 
 const usage = `Usage: caduceus-lab bench emergency [OPTIONS]
-  --against RELEASE  also measures an earlier program, in turns: cdfc479, or a folder that has its caduceus
+  --against RELEASE  also measures an earlier program, in turns: cdfc479, 60a13e8, or a folder that has its caduceus
   --records N        the patient's, at three hospitals: 3 to 100 [100]
   --times N          for each median: 1 to 3, since a hospital may unlock a patient three times a day [3]
   --json             one JSON object a line, which is the only form
@@ -44,7 +45,7 @@ const median = (values) => values.toSorted((a, b) => a - b)[(values.length - 1) 
 /** Makes the calls that the app makes before the confirmation. Those of release 0.3.0 only ask which finger to scan. */
 async function whileTyping(app, shown) {
   if (shown.known) await app.call("emergency-locks", { known: shown.known });
-  if (!app.net.isEarlier) await app.call("emergency-locks", await app.present(shown));
+  if (app.net.preparesUnlock) await app.call("emergency-locks", await app.present(shown));
 }
 
 async function timeOnce(app, shown) {
@@ -117,7 +118,8 @@ async function floorsOf(build, kind) {
 async function startNetworks(nets, dir, builds, records) {
   for (const [i, build] of builds.entries()) {
     const net = new Devnet({ dir: join(dir, `network-${i}`), build, port: portsOfMyOwn(), hasWeakKeystores: true, minerCount: 1 });
-    nets.push(Object.assign(net, { lab: join(builds[0], "caduceus-demo"), isEarlier: i > 0 }));
+    const { version } = await net.call("--version");
+    nets.push(Object.assign(net, { lab: join(builds[0], "caduceus-demo"), preparesUnlock: version !== releases.cdfc479.version }));
   }
   const oldest = nets.at(-1);
   await oldest.up();
@@ -127,6 +129,7 @@ async function startNetworks(nets, dir, builds, records) {
   const began = Date.now();
   for (const net of nets) await net.startHospitals();
   for (const net of nets) await net.waitForSup(began);
+  for (const net of nets) for (const name of hospitals) await untilExcerptsAreHeld(net, name);
   return shown;
 }
 

@@ -36,5 +36,7 @@ caduceus_check(lab.bench_journal SLICE benchmarks OPTIMISED COMMAND $<TARGET_FIL
 caduceus_check(lab.bench_region SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench region --records 1000 --patients 100 --emergencies 10 --rounds 1)
 caduceus_check(lab.bench_history SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench history --records 30,300 --grants 20 --days 3)
 caduceus_check(lab.bench_emergency SLICE benchmarks OPTIMISED COMMAND $<TARGET_FILE:caduceus-lab> bench emergency --records 6 --times 1)
+caduceus_check(lab.bench_excerpts SLICE benchmarks OPTIMISED
+  COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/bench/excerpts.mjs ${CMAKE_BINARY_DIR} --patients 2 --rounds 1)
 set_tests_properties(lab.bench_prints_json_lines lab.bench_share lab.bench_feed lab.bench_journal lab.bench_region lab.bench_history
   lab.bench_emergency ${heavy})

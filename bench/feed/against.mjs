@@ -3,13 +3,14 @@
 // The old program makes the network, and its wallet has to find all of a patient's records after each import. Nothing runs Argon2id.
 import assert from "node:assert/strict";
 import { createCipheriv, createHash, randomBytes } from "node:crypto";
-import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { copyNetwork } from "../../tools/devnet/cache.mjs";
 import { Devnet, hospitals, portsOfMyOwn } from "../../tools/devnet/world.mjs";
+import { writeExport } from "./synthea.mjs";
 
 const count = (fallback) => ({ type: "string", default: fallback });
 const { values, positionals } = parseArgs({
@@ -30,29 +31,6 @@ const exported = join(root, "export");
 const port = portsOfMyOwn();
 const networkOf = (name, build) => new Devnet({ dir: join(root, name), build, port, minerCount: 1 });
 const person = { name: "Nora Vik", born: "1961-05-14", system: "urn:example:mrn" };
-const sample = "../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json";
-
-/** Gives each patient some copies of one Synthea history. */
-function writeExport() {
-  // Two resources of the sample are not valid R4, and an import that refuses anything fails.
-  const isValid = ({ resource }) =>
-    !resource.valueTime && (resource.resourceType !== "Condition" || Array.isArray(resource.category ?? []));
-  const [patient, ...entries] = JSON.parse(readFileSync(new URL(sample, import.meta.url), "utf8")).entry.filter(isValid);
-  mkdirSync(exported);
-  const write = (resource, names) =>
-    appendFileSync(join(exported, `${resource.resourceType}.ndjson`), `${JSON.stringify(resource, (_, one) => names.get(one) ?? one)}\n`);
-  for (let p = 0; p < patients; ++p) {
-    const id = `MRN${p}`;
-    const identifier = [{ system: person.system, value: id }];
-    write({ resourceType: "Patient", id, identifier, name: [{ text: person.name }], birthDate: person.born }, new Map());
-    for (let copy = 0; copy < copies; ++copy) {
-      const names = new Map(entries.map(({ fullUrl, resource }, i) => [fullUrl, `${resource.resourceType}/${id}-${copy}-${i}`]));
-      names.set(patient.fullUrl, `Patient/${id}`);
-      // Copies with the same identifiers would be versions of each other.
-      for (const [i, { resource }] of entries.entries()) write({ ...resource, id: `${id}-${copy}-${i}`, identifier: undefined }, names);
-    }
-  }
-}
 
 async function makeNetwork() {
   const net = networkOf("made", builds.old);
@@ -168,7 +146,8 @@ function report(runs) {
 }
 
 try {
-  writeExport();
+  const numbers = Array.from({ length: patients }, (_, p) => `MRN${p}`);
+  writeExport(exported, person, numbers, copies);
   await makeNetwork();
   const runs = { old: [], new: [] };
   for (let round = 0; round < rounds; ++round) {
