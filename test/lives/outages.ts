@@ -37,7 +37,9 @@ async function hireNewDoctor(family: Family, turn: number, down?: Hospital) {
 async function linesInEmergency(family: Family, doctor: Doctor, person: Person) {
   const [agent, emergency] = [family.agent(doctor), await unlockByCard(family, doctor, person)];
   const access = { case: (emergency && family.ids.get(emergency)) ?? '' };
-  await agent.try('doctor emergency-read', { ...access, all: true, out: family.newFile('emergency'), pin: family.pin });
+  const out = family.newFile('emergency');
+  const { report } = await agent.try('doctor emergency-read', { ...access, all: true, out, pin: family.pin });
+  if (report?.records.length) family.open(out, doctor);
   const { summary } = await agent.do('doctor chart', access);
   family.noteExcerptReads(doctor, person, summary);
   return { emergency, lines: urgentLines(summary), gaps: summary.gaps };

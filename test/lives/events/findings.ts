@@ -11,7 +11,7 @@ const knownAs = (family: Family, person: Person) => ({ known: family.identityOf(
 const runningStores = ({ truth }: Family, person: Person) => truth.storingHospitals(person).filter((at) => at !== truth.down);
 
 /** The record is stored at once at a hospital that the output names. If none of them runs, it waits, and its author is told. */
-async function noteWritten(family: Family, record: MedicalRecord, answer: Answer<'doctor allergy' | 'doctor withdraw'>) {
+async function noteWritten(family: Family, record: MedicalRecord, answer: Answer<`doctor ${'allergy' | 'prescribe' | 'note' | 'stop'}`>) {
   if (!answer.isDone) throw new Refused(answer);
   const [stores, named] = [runningStores(family, record.fact.person), answer.report?.records[0]?.hospital];
   const say = (what: string) => family.violations.push({ rule: 'not done', what, record, command: answer.command });
