@@ -173,6 +173,8 @@ caduceus_library(records
           hospital/consent/catalogues.h hospital/consent/consents.h hospital/consent/health_links.h hospital/consent/protocol_3_answers.h
           hospital/consent/record_access.h hospital/consent/record_answers.h
           hospital/emergency/excerpt_copies.h hospital/emergency/excerpt_source.h
+          hospital/emergency/excerpt_comparison.h hospital/emergency/excerpt_updates.h hospital/emergency/excerpt_writer.h
+          hospital/emergency/lost_excerpts.h
           hospital/emergency/keyslot_changes.h hospital/emergency/lookups.h hospital/emergency/record_backings.h
           hospital/emergency/record_vault.h
           hospital/lifecycle/migrations.h hospital/lifecycle/orders.h hospital/lifecycle/readmissions.h hospital/lifecycle/standings.h
@@ -195,6 +197,8 @@ caduceus_library(records
           hospital/audit/disputes.cpp hospital/audit/record_admin.cpp
           hospital/consent/catalogues.cpp hospital/consent/consents.cpp hospital/consent/health_links.cpp
           hospital/consent/protocol_3_answers.cpp hospital/consent/record_access.cpp hospital/consent/record_answers.cpp
+          hospital/emergency/excerpt_comparison.cpp hospital/emergency/excerpt_updates.cpp hospital/emergency/excerpt_writer.cpp
+          hospital/emergency/lost_excerpts.cpp
           hospital/emergency/keyslot_changes.cpp hospital/emergency/lookups.cpp hospital/emergency/record_backings.cpp
           hospital/emergency/record_vault.cpp
           hospital/lifecycle/migrations.cpp hospital/lifecycle/orders.cpp hospital/lifecycle/readmissions.cpp hospital/lifecycle/standings.cpp

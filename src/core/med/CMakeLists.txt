@@ -1,7 +1,7 @@
 caduceus_library(med
-  HEADERS anchored_client.h chain.h emr_index.h header_tree.h light_client.h mempool.h message.h node.h pow.h query.h receipt.h signing.h
+  HEADERS anchored_client.h chain.h emr_index.h header_tree.h keyslot_news.h light_client.h mempool.h message.h node.h pow.h query.h receipt.h signing.h
           state.h strangers.h sync.h
-  SOURCES anchored_client.cpp chain.cpp emr_index.cpp header_tree.cpp light_client.cpp mempool.cpp node.cpp node_messages.cpp pow.cpp
+  SOURCES anchored_client.cpp chain.cpp emr_index.cpp header_tree.cpp keyslot_news.cpp light_client.cpp mempool.cpp node.cpp node_messages.cpp pow.cpp
           receipt.cpp signing.cpp state.cpp strangers.cpp sync.cpp
   USES chain
   PRIVATE_USES Boost::headers ${CRYPTOPP})

@@ -22,6 +22,7 @@ caduceus_library(roles
 
 caduceus_library(hospital_roles
   HEADERS hospital/state/console_page.h hospital/state/counts.h hospital/state/emergency_rows.h hospital/state/endings.h
+          hospital/state/due_excerpts.h hospital/state/lost_periods.h hospital/emergency/excerpt_selection.h hospital/emergency/own_excerpts.h
           hospital/state/known_rights.h hospital/state/name_changes.h hospital/state/patient_rows.h hospital/state/plain_handlers.h
           hospital/state/tables.h hospital/state/bars.h
           hospital/state/excerpt_list.h
@@ -78,6 +79,7 @@ caduceus_library(hospital_roles
           hospital/consent/hospital_sharing.cpp hospital/consent/protocol_3_readers.cpp hospital/consent/rights.cpp
           hospital/consent/stamp_cache.cpp hospital/consent/team_grants.cpp hospital/consent/number_search.cpp
           hospital/emergency/ended_access.cpp hospital/emergency/handed_reads.cpp hospital/emergency/hospital_backing.cpp
+          hospital/state/due_excerpts.cpp hospital/emergency/excerpt_selection.cpp hospital/emergency/own_excerpts.cpp
           hospital/emergency/hospital_emergency.cpp hospital/emergency/kept_calls.cpp hospital/emergency/lookup.cpp
           hospital/lifecycle/console_indexes.cpp hospital/lifecycle/console_requests.cpp hospital/lifecycle/desk_code_use.cpp
           hospital/lifecycle/hospital_readmission.cpp hospital/lifecycle/intake_step.cpp hospital/lifecycle/order_texts.cpp

@@ -38,7 +38,7 @@ struct ExcerptRecord {
 
 struct Excerpt {
   CataloguePage page{};  // complete, from the beginning, and without tokens, cursor or stamp
-  List<ExcerptRecord, CataloguePage::most_items> records{};  // one for each item that is current and neither hidden nor damaged
+  List<ExcerptRecord, CataloguePage::most_items> records{};  // one for each item that is current or a withdrawal, and not hidden
   LostPeriods lost_periods{};
   std::uint32_t left_out = 0;  // urgent records that do not fit, are damaged or are hidden for erasure
 

@@ -65,6 +65,7 @@ class LocalChains : public ChainAccess {
   [[nodiscard]] Checked<std::vector<med::SignedCall>> missing_calls(std::span<const med::SignedCall> calls) const override;
   [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& account) const override;
   [[nodiscard]] bool has_final_keyslot(const Identity& account) const override;
+  [[nodiscard]] med::KeyslotNews take_keyslot_news() override { return med_.node().take_keyslot_news(); }
   [[nodiscard]] bool is_spent(const Identity& signer, const Slot& slot) const override;
   [[nodiscard]] std::optional<Slot> newest_slot(const Identity& signer, std::uint8_t device, Epoch from) const override;
 

@@ -87,6 +87,8 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       questions_([this](std::function<void()> next) { context_->after({}, std::move(next)); }),
       notifications_(*context_, options.notifications),
       shares_(*context_, options.shares),
+      excerpt_writer_(*context_, analyses_, endings_, excerpt_copies_, excerpt_source_,
+                      std::min(options.publish_every, ExcerptWriter::longest_gathering)),
       deliveries_(*context_, letters_, options.hold_days),
       signers_(*context_, options.enrol_signer),
       publisher_(*context_, options.publish_every),
@@ -130,6 +132,7 @@ void RecordServer::start(Transport& transport) {
   catalogues_.start();
   links_.start();
   excerpt_copies_.start();
+  excerpt_writer_.start();
   slots_.watch();
   calls_.watch();
   mover_.start();

@@ -10,6 +10,7 @@
 #include "host/hospital/consent/protocol_3_answers.h"
 #include "host/hospital/consent/record_answers.h"
 #include "host/hospital/emergency/excerpt_source.h"
+#include "host/hospital/emergency/excerpt_writer.h"
 #include "host/hospital/emergency/keyslot_changes.h"
 #include "host/hospital/emergency/lookups.h"
 #include "host/hospital/emergency/record_backings.h"
@@ -147,8 +148,9 @@ class RecordServer final : public TransportEvents {
   RecordAnalyses analyses_{*context_};
   ExcerptCopies excerpt_copies_{*context_};
   ExcerptSource excerpt_source_{*context_, excerpt_copies_};
+  ExcerptWriter excerpt_writer_;
   RecordDeliveries deliveries_;
-  RecordHistory history_{*context_, endings_};
+  RecordHistory history_{*context_, endings_, std::bind_front(&ExcerptWriter::when_current, &excerpt_writer_)};
   RecordPages pages_{*context_, analyses_};
   RecordErasures erasures_{*context_, analyses_, endings_, letters_, streams_};
   ServiceSigners signers_;

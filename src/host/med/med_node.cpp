@@ -119,6 +119,7 @@ void MedNode::restart() {
   if (const auto read = store_.reload(terms_.net, terms_.genesis); !read) halt(read.error().message);
   node_.emplace(std::move(committees), terms_.parameters, terms_.genesis, store_.recover(), store_, clock_.now(), NodeClock::wall());
   if (newest) node_->follow(*newest);
+  keyslot_news_.has_gap = true;
   last_before_restart_ = last_;
   connections_.clear();
   for (auto& [peer, connection] : connected_) {
@@ -310,6 +311,7 @@ void MedNode::flush() {
 
 void MedNode::deliver(const med::Output& output) {
   for (auto& [block, state] : store_.written(output)) node_->stored(block, std::move(state));
+  keyslot_news_.add(output.executed);
   if (!output.executed.empty() && events_.on_executed) events_.on_executed(output.executed);
   if (output.is_best_changed || !output.final.empty()) {
     const med::Chain& chain = node_->chain();

@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "core/med/keyslot_news.h"
 #include "core/med/message.h"
 #include "core/sup/genesis.h"
 #include "host/med/med_store.h"
@@ -113,6 +114,8 @@ class MedNode final : public TransportEvents {
 
   [[nodiscard]] const med::Node& node() const { return *node_; }
   [[nodiscard]] const MedStore& store() const { return store_; }
+  // Returns who has set a keyslot since the last call.
+  [[nodiscard]] med::KeyslotNews take_keyslot_news() { return std::exchange(keyslot_news_, {}); }
   [[nodiscard]] std::vector<Identity> connected() const;
   // Returns the configured peers, in the order of their PeerIds.
   [[nodiscard]] const std::vector<Identity>& peers() const { return peers_; }
@@ -148,6 +151,7 @@ class MedNode final : public TransportEvents {
   FlowControl<PeerId> unverified_;
   FairQueue questions_;
   MedAnswers answers_;
+  med::KeyslotNews keyslot_news_;
   Tick complains_;  // seek() complains of a refusal from then on
   // Each connection is a peer of its own to the state machine.
   std::map<PeerId, med::Peer> connected_;

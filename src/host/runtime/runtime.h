@@ -29,7 +29,7 @@ namespace caduceus {
 void lower_priority();
 
 // Names a worker of low priority for jobs that take seconds. Each kind of job has its own, so that none waits for another kind.
-enum class SlowLane : std::uint8_t { uploads, readings, analyses };
+enum class SlowLane : std::uint8_t { uploads, readings, analyses, excerpts };
 
 // REQUIRES: all but now() and random() is called on the loop.
 class Runtime {

@@ -267,7 +267,7 @@ void RecordCatalogues::tend(const Identity& patient) {
   step.erase(roles::changed_files, patient);
   context_.write(step, [this] { letters_.send_soon(); });
   // A finished analysis marks the file as changed again.
-  if (!is_analysed) analyses_.run(patient, {}, [](bool /*has_succeeded*/) {});
+  if (!is_analysed) analyses_.run_in_background(patient, [](bool /*has_succeeded*/) {});
 }
 
 }  // namespace caduceus

@@ -17,6 +17,12 @@ void RecordAnalyses::run(const Identity& patient, std::chrono::milliseconds long
   begin_next();
 }
 
+void RecordAnalyses::run_in_background(const Identity& patient, Then then) {
+  if (!waiting_.contains(patient)) background_.push_back(patient);
+  waiting_[patient].push_back(std::move(then));
+  begin_next();
+}
+
 void RecordAnalyses::begin_next() {
   const std::size_t running = waiting_.size() - awaited_.size() - background_.size() - std::min(slow_, most_slow);
   std::deque<Identity>& queue = awaited_.empty() && running == 0 ? background_ : awaited_;

@@ -24,6 +24,8 @@ class RecordAnalyses {
   // Calls `then` once, in a later turn of the loop: when an analysis of the file has ended, or after `longest`. The
   // analysis goes on in that case. It may have begun before the newest record came. A file that nobody waits for begins only while no other runs.
   void run(const Identity& patient, std::chrono::milliseconds longest, Then then);
+  // Calls `then` when an analysis has ended that begins only while no other runs.
+  void run_in_background(const Identity& patient, Then then);
 
  private:
   static constexpr std::size_t most_at_once = 2, most_slow = 4;  // bound the memory

@@ -18,8 +18,24 @@ void RecordHistory::on(RecordCall call, const roles::SetExclusion& request) {
                   const bool is_change = roles::position_in_journal(step).queued != roles::position_in_journal(context_.step()).queued;
                   if (is_change && !choices_.take(to_string(call.caller), 1, context_.now()))
                     return context_.refuse(call, Reject::choice_limit);
-                  endings_.acknowledge(call, step, roles::Done{});
+                  request.exclusion.is_excluded ? acknowledge_exclusion(call, step) : endings_.acknowledge(call, step, roles::Done{});
                 });
+}
+
+// Both waits run together. If the journal's fails, it refuses the call itself, and never calls back.
+void RecordHistory::acknowledge_exclusion(const RecordCall& call, const roles::WriteSet& step) {
+  constexpr std::chrono::milliseconds patience{8000};  // clients wait for 15 s
+  const auto arrive = [this, call, other = std::make_shared<std::optional<bool>>()](bool has_succeeded) {
+    if (!*other) {
+      *other = has_succeeded;
+    } else if (**other && has_succeeded) {
+      context_.answer(call, roles::Done{});
+    } else {
+      context_.refuse(call, Reject::hospital_busy);
+    }
+  };
+  endings_.when_journalled(call, step, [arrive] { arrive(true); });
+  await_excerpts_(call.caller, patience, arrive);
 }
 
 }  // namespace caduceus

@@ -1,5 +1,5 @@
 // Stores a patient's signed choices, such as keeping a record out of emergencies (docs/protocol.md §7). A choice is acknowledged only
-// once it would outlast a restore.
+// once it would outlast a restore, and an exclusion only once it would hold while this hospital is down.
 #pragma once
 
 #include "core/roles/hospital/records/history.h"
@@ -9,8 +9,12 @@ namespace caduceus {
 
 class RecordHistory {
  public:
-  // REQUIRES: both outlive it.
-  RecordHistory(RecordContext& context, RecordEndings& endings) : context_(context), endings_(endings) {}
+  // Calls back once, within the patience: true when a holder has the patient's current excerpts.
+  using AwaitExcerpts = std::function<void(const Identity& patient, std::chrono::milliseconds patience, std::function<void(bool)>)>;
+
+  // REQUIRES: the context and the endings outlive it.
+  RecordHistory(RecordContext& context, RecordEndings& endings, AwaitExcerpts await_excerpts)
+      : context_(context), endings_(endings), await_excerpts_(std::move(await_excerpts)) {}
 
   void on(RecordCall call, const roles::SetExclusion& request);
 
@@ -19,8 +23,11 @@ class RecordHistory {
   static constexpr std::uint64_t daily_choices = 1024;
   static constexpr std::size_t most_patients = 4096;
 
+  void acknowledge_exclusion(const RecordCall& call, const roles::WriteSet& step);
+
   RecordContext& context_;
   RecordEndings& endings_;
+  AwaitExcerpts await_excerpts_;
   DailyBudget choices_{daily_choices, most_patients};
 };
 

@@ -56,13 +56,17 @@ void RecordEndings::when_applied(const RecordCall& call, std::function<void()> s
 }
 
 void RecordEndings::acknowledge(const RecordCall& call, const roles::WriteSet& step, roles::RecordResponse response) {
+  when_journalled(call, step, [this, call, response = std::move(response)] { context_.answer(call, response); });
+}
+
+void RecordEndings::when_journalled(const RecordCall& call, const roles::WriteSet& step, std::function<void()> then) {
   const std::uint64_t newest = roles::position_in_journal(step).queued;
-  context_.write(step, [this, call, newest, response = std::move(response)] {
+  context_.write(step, [this, call, newest, then = std::move(then)] {
     // After a restore, SUP may still be at a height from before the journal began.
     const auto is_ready = [this, newest] {
       return !context_.step().get(roles::queued_endings, newest) || (applied_at_ == context_.chains().heights().sup && !has_journal());
     };
-    waiting_.push_back({call, is_ready, [this, call, response] { context_.answer(call, response); }});
+    waiting_.push_back({call, is_ready, then});
     advance();
   });
 }

@@ -22,6 +22,8 @@ class RecordEndings {
   // Writes a step, and answers once the journal has all that is queued. Refuses as when_applied() does: the right has
   // ended all the same, and the caller asks again. A hospital that can keep no journal yet answers when the step is on disk.
   void acknowledge(const RecordCall& call, const roles::WriteSet& step, roles::RecordResponse response);
+  // Does the same, but calls `then` instead of answering.
+  void when_journalled(const RecordCall& call, const roles::WriteSet& step, std::function<void()> then);
   // Counts an ending that a patient asks for. Every member stores it for good, so a patient has only so many a day.
   [[nodiscard]] bool has_room_for(const Identity& patient, std::uint64_t endings = 1) {
     return budget_.take(to_string(patient), endings, context_.now());

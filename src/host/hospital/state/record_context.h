@@ -17,6 +17,7 @@
 #include "core/crypto/primitives/group.h"
 #include "core/crypto/registration.h"
 #include "core/crypto/vault.h"
+#include "core/med/keyslot_news.h"
 #include "core/med/node.h"
 #include "core/roles/hospital/lifecycle/orders.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
@@ -76,6 +77,8 @@ class ChainAccess {
   // final block has the new one. A patient without an index has none.
   [[nodiscard]] virtual std::vector<Bytes32> keyslots_of(const Identity& account) const = 0;
   [[nodiscard]] virtual bool has_final_keyslot(const Identity& account) const { return !keyslots_of(account).empty(); }
+  // Returns who has set a keyslot since the last call.
+  [[nodiscard]] virtual med::KeyslotNews take_keyslot_news() { return {}; }
   // Says where a call under this one's account and number is, which may be another call.
   [[nodiscard]] virtual Fate fate_of_number(const Call& call) const = 0;
   // Does med::Mempool::missing_calls() on the best branch here.

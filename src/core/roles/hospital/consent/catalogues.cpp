@@ -177,27 +177,31 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   return head;
 }
 
-// Returns false if the item does not fit.
-bool add_to_page(const WriteSet& step, const KnownRight& right, const ChainItem& listed, CataloguePage& page, std::size_t& room) {
-  const auto* const emergency = std::get_if<KnownEmergency>(&right.basis);
-  const bool has_tokens = emergency != nullptr && !emergency->handover;
-  const HeldRecord record = step.get(held_records, listed.htxm).value();
+CatalogueItem item_for_reader(const WriteSet& step, const ChainItem& listed, const HeldRecord& record, bool is_emergency) {
   CatalogueItem item{listed.place, listed.state, {}, listed.earlier, listed.corrected_by};
   if (listed.state != ItemState::gone) item.terms = record.terms;
   item.is_hidden = listed.is_hidden;
   item.hold = listed.hold;
   item.is_damaged = listed.is_damaged;
+  if (!listed.may_be_fetched()) return item;
+  item.title = record.title;
+  item.media_type.value = record.media_type.value;
+  item.size = record.size;
+  item.rank = listed.rank;
+  item.outdated = listed.outdated;
+  for (const Bytes32& id : listed.reports.items) item.reports.items.push_back({report_for_reader(step, id, listed.htxm)});
+  if (is_emergency) item.keywords.items = emergency_keywords(record);
+  return item;
+}
+
+// Returns false if the item does not fit.
+bool add_to_page(const WriteSet& step, const KnownRight& right, const ChainItem& listed, CataloguePage& page, std::size_t& room) {
+  const auto* const emergency = std::get_if<KnownEmergency>(&right.basis);
+  const bool has_tokens = emergency != nullptr && !emergency->handover;
+  const HeldRecord record = step.get(held_records, listed.htxm).value();
+  CatalogueItem item = item_for_reader(step, listed, record, emergency != nullptr);
   std::optional<SecretKey> token;
-  if (listed.may_be_fetched()) {
-    item.title = record.title;
-    item.media_type.value = record.media_type.value;
-    item.size = record.size;
-    item.rank = listed.rank;
-    item.outdated = listed.outdated;
-    for (const Bytes32& id : listed.reports.items) item.reports.items.push_back({report_for_reader(step, id, listed.htxm)});
-    if (emergency != nullptr) item.keywords.items = emergency_keywords(record);
-    if (has_tokens) token = emergency_token(record.factor, *emergency->slot);
-  }
+  if (has_tokens && listed.may_be_fetched()) token = emergency_token(record.factor, *emergency->slot);
   const std::size_t size = encode(item).size() + encode_secret(token).size();
   if (size > room) return false;
   room -= size;
@@ -341,6 +345,19 @@ Checked<CataloguePage> answer_query(WriteSet& step, const CatalogueQuery& query,
   page.note = head.note;
   if (std::holds_alternative<KnownEmergency>(right.basis)) describe_patient(step, view.hospital, right.patient, page);
   return page;
+}
+
+CatalogueItem emergency_item(const WriteSet& step, const PatientFile& file, const FileRecord& record, const RecordCover& cover,
+                             clinical::Rank rank, std::span<const ErrorReport> reports) {
+  ChainItem listed = item_of(file, record, cover, rank);
+  attach_reports(listed, reports);
+  return item_for_reader(step, listed, step.get(held_records, record.htxm).value(), true);
+}
+
+void describe_for_emergency(const WriteSet& step, const Identity& hospital, const Identity& patient, CataloguePage& page) {
+  if (has_choice(step, patient, subject_of(hospital))) return;
+  page.note = shown_standing(step, patient).note;
+  describe_patient(step, hospital, patient, page);
 }
 
 Checked<CatalogueStamp> catalogue_stamp(WriteSet& step, const RightId& id, const ReaderView& view) {

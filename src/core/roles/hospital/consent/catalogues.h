@@ -3,6 +3,7 @@
 // erasures but no record, and writes nothing.
 #pragma once
 
+#include "core/roles/hospital/consent/coverage.h"
 #include "core/roles/hospital/consent/rights.h"
 #include "core/roles/messages/state.h"
 
@@ -18,6 +19,11 @@ constexpr std::size_t least_query_room = 402;
                                                   bool is_caught_up = false);
 // Brings a catalogue up to date, and returns the stamp that its last page would have. Errors: as answer_query().
 [[nodiscard]] Checked<CatalogueStamp> catalogue_stamp(WriteSet& step, const RightId& id, const ReaderView& view);
+
+// These return what an emergency's catalogue says of a record and of the patient, without a chain. `reports` are the patient's open ones.
+[[nodiscard]] CatalogueItem emergency_item(const WriteSet& step, const PatientFile& file, const FileRecord& record,
+                                           const RecordCover& cover, clinical::Rank rank, std::span<const ErrorReport> reports);
+void describe_for_emergency(const WriteSet& step, const Identity& hospital, const Identity& patient, CataloguePage& page);
 
 // Checks that a grant of either form covers these records now. A later record is covered once it is analysed.
 // Errors: grant_records, whether or not a record exists; right_unknown.

@@ -26,6 +26,7 @@
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/counts.h"
+#include "core/roles/hospital/state/due_excerpts.h"
 #include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/records/desk_notice.h"
 
@@ -309,6 +310,7 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
     note_care_before_link(step, hospital, patient, now);
   }
   step.put(visits, patient, visit);
+  queue_excerpt(step, patient);
   bind_reserved_numbers(step, patient, now);
   std::uint32_t batch = next_batch(step, patient);
   for (std::size_t begin = 0; begin < records.size(); begin += most_records_in_batch, ++batch) {
@@ -337,6 +339,7 @@ void end_agreement(WriteSet& step, const Identity& patient) {
   end_links(step, patient);
   if (paper_state_of(step, patient)) set_paper_state(step, patient, PaperState::needs_card);
   step.put(ended_agreements, patient, Byte{1});
+  queue_excerpt(step, patient);
   erase_readmission(step, patient);
 }
 

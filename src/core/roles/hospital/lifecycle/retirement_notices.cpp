@@ -5,6 +5,7 @@
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/bars.h"
+#include "core/roles/hospital/state/due_excerpts.h"
 #include "core/roles/hospital/state/endings.h"
 #include "core/roles/hospital/state/name_changes.h"
 
@@ -114,7 +115,10 @@ void record_move(WriteSet& step, NameMove move, Time now) {
   }
   if (move.is_return || move.before != move.successor) append_move(step, move, now);
   if (step.get(replaced_patients, move.successor)) count_as_patient(step, move.successor, true);
-  if (move.before == move.successor) return step.erase(replaced_patients, move.before);
+  if (move.before == move.successor) {
+    queue_excerpt(step, move.before);
+    return step.erase(replaced_patients, move.before);
+  }
   if (!step.get(replaced_patients, move.before)) count_as_patient(step, move.before, false);
   set_successor(step, move.before, move.successor);
   pass_bars_on(step, move.before, move.successor, now);

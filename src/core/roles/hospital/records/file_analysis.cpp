@@ -111,7 +111,7 @@ void FileAnalysis::keep(WriteSet& step) const {
     const RecordPlace before = record.damage.value_or(RecordDamage{}).blind_from.value_or(first);
     step.put(damaged_records, {patient_, record.htxm}, RecordDamage{std::min(before, first)});
   }
-  note_file_change(step, patient_);
+  note_file_change(step, patient_, damaged_.empty() ? std::optional(first) : std::nullopt);
 }
 
 Checked<void> analyse_file(WriteSet& step, const Identity& hospital, const Identity& patient, const ReadRecord& read, Time now) {

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/mail_limit.h"
 #include "core/roles/hospital/records/patient_file.h"
+#include "core/roles/hospital/state/due_excerpts.h"
 #include "core/roles/hospital/state/emergency_rows.h"
 #include "core/roles/hospital/state/endings.h"
 #include "core/roles/hospital/state/known_rights.h"
@@ -14,7 +15,8 @@
 
 namespace caduceus::roles {
 
-void note_file_change(WriteSet& step, const Identity& patient) {
+void note_file_change(WriteSet& step, const Identity& patient, const std::optional<RecordPlace>& from) {
+  queue_excerpt(step, patient, from ? ExcerptQueue::gathered : ExcerptQueue::urgent, from);
   const std::uint64_t version = step.get(file_versions, patient).value_or(0) + 1;
   step.put(file_versions, patient, version);
   if (version >= outline_row_records || has_outline(step, patient) || step.has_under(known_rights, encode(patient)))

@@ -18,8 +18,9 @@ inline constexpr Table<Byte, IdentifierSystems> identifier_systems{hospital_tabl
 inline constexpr Table<Identity, std::uint64_t> file_versions{hospital_table::file_versions};
 inline constexpr Table<Identity, Byte> changed_files{hospital_table::changed_files};
 
-// Counts a change to a patient's records or choices.
-void note_file_change(WriteSet& step, const Identity& patient);
+// Counts a change to a patient's records or choices, and queues the patient's excerpts. With `from`, the change takes nothing away from
+// an emergency, and concerns no record before that one.
+void note_file_change(WriteSet& step, const Identity& patient, const std::optional<RecordPlace>& from = {});
 
 // Returns the words by which an emergency finds a record.
 [[nodiscard]] std::vector<Text<1, 64>> emergency_keywords(const HeldRecord& record);

@@ -47,7 +47,7 @@ bool store_hold(WriteSet& step, const TransactionHash& htxm, RecordHold hold, Ti
   const std::pair of_author(hold_list_of(record->terms.doctor), htxm);
   hold.mark.until.value_or(no_deadline) != no_deadline && !hold.is_replaced ? step.put(hold_lists, of_author, Byte{1})
                                                                             : step.erase(hold_lists, of_author);
-  note_file_change(step, record->patient);
+  note_file_change(step, record->patient, record->place);
   return is_released;
 }
 

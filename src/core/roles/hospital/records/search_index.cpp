@@ -8,6 +8,7 @@
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/patient_file.h"
 #include "core/roles/hospital/state/console_page.h"
+#include "core/roles/hospital/state/due_excerpts.h"
 #include "core/roles/hospital/state/name_changes.h"
 
 namespace caduceus::roles {
@@ -218,7 +219,7 @@ void hold_record(WriteSet& step, const TransactionHash& htxm, const HeldRecord& 
   step.put(held_records, htxm, record);
   step.put(records_by_place, {record.patient, record.place}, htxm);
   SearchIndexWriter(step).add(htxm, record);
-  note_file_change(step, record.patient);
+  note_file_change(step, record.patient, record.place);
 }
 
 void release_record(WriteSet& step, const HeldRecord& record) {
@@ -230,6 +231,7 @@ void release_record(WriteSet& step, const HeldRecord& record) {
 }
 
 void set_registered_name(WriteSet& step, const Identity& patient, const std::optional<PatientName>& name) {
+  queue_excerpt(step, patient, ExcerptQueue::gathered);
   SearchIndexWriter index(step);
   if (const auto before = step.get(names_of_patients, patient)) {
     index.list_name(patient, *before, false);
@@ -245,6 +247,8 @@ void set_registered_name(WriteSet& step, const Identity& patient, const std::opt
 void set_successor(WriteSet& step, const Identity& before, const Identity& successor) {
   step.put(replaced_patients, before, successor);
   step.erase(replaced_patients, successor);
+  queue_excerpt(step, before);
+  queue_excerpt(step, successor);
   SearchIndexWriter(step).add_replaced(before, successor);
 }
 

@@ -10,8 +10,6 @@
 namespace caduceus::roles {
 namespace {
 
-constexpr Table<Byte, LostPeriods> lost_periods_row{hospital_table::lost_periods};
-constexpr Byte lost_records_key = 0, lost_mail_key = 1;
 constexpr Table<Byte, OwnProgress> progress_row{hospital_table::own_progress};  // one, under 0
 
 LostPeriod spanning_period(const LostPeriod& one, const LostPeriod& other) {
@@ -39,7 +37,6 @@ void add_period_under(WriteSet& step, Byte key, LostPeriod period) {
 
 }  // namespace
 
-LostPeriods lost_periods_of(const WriteSet& step) { return step.get(lost_periods_row, lost_records_key).value_or(LostPeriods{}); }
 LostPeriods lost_mail_of(const WriteSet& step) { return step.get(lost_periods_row, lost_mail_key).value_or(LostPeriods{}); }
 
 void add_lost_mail(WriteSet& step, const LostPeriod& period) { add_period_under(step, lost_mail_key, period); }

@@ -2,13 +2,11 @@
 // "Progress"). A statement is in the tables before it is sent, so one that they lack shows that the hospital had got further.
 #pragma once
 
-#include "core/roles/records/lost_period.h"
-#include "core/roles/storage/tables.h"
+#include "core/roles/hospital/state/lost_periods.h"
 #include "core/sup/state/progress.h"
 
 namespace caduceus::roles {
 
-[[nodiscard]] LostPeriods lost_periods_of(const WriteSet& step);
 // Joins periods that overlap. If there are too many, the two oldest become one, so no lost moment is ever left out.
 void add_lost_period(WriteSet& step, LostPeriod period);
 // Adds a period for which senders repeat their messages although no record is lost: portal doctors are as old as the base backup.

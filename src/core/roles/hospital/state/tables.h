@@ -41,6 +41,11 @@
   X(39, names_of_patients, backed_up)          \
   X(40, feed_states, backed_up)                \
   X(41, feed_journals, backed_up)              \
+  X(73, due_excerpts, backed_up)               \
+  X(74, own_excerpts, backed_up)               \
+  X(75, patients_by_excerpt, backed_up)        \
+  X(76, patients_by_account, backed_up)        \
+  X(77, unchecked_excerpts, backed_up)         \
   X(80, hidden_records, backed_up)             \
   X(81, journalled_erasures, backed_up)        \
   X(82, erasure_cutoff, backed_up)             \

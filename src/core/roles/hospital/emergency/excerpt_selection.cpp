@@ -1,0 +1,193 @@
+#include "core/roles/hospital/emergency/excerpt_selection.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/clinical/select/proposal.h"
+#include "core/crypto/primitives/hash.h"
+#include "core/roles/hospital/consent/catalogues.h"
+#include "core/roles/hospital/consent/coverage.h"
+#include "core/roles/hospital/records/error_reports.h"
+#include "core/roles/hospital/state/lost_periods.h"
+
+namespace caduceus::roles {
+namespace {
+
+bool has_excerpt_content(const clinical::RecordFacts& facts) {
+  constexpr clinical::Topics topics = clinical::urgent_topics | clinical::bit_of(clinical::Topic::medicines);
+  const auto is_alert = [](const clinical::RankedEntry& entry) { return entry.rank <= clinical::Rank::alert; };
+  return (facts.topics & topics) != 0 || std::ranges::any_of(facts.ranked.items, is_alert);
+}
+
+class ExcerptSelector {
+ public:
+  ExcerptSelector(const WriteSet& step, const Identity& hospital, const Identity& patient, const std::set<TransactionHash>& unreadable)
+      : step_(step),
+        unreadable_(unreadable),
+        file_(step, hospital, patient),
+        cover_(cover_file(step, file_, {.patient = patient, .basis = KnownEmergency{}})),
+        reports_(open_error_reports(step, patient)),
+        updates_(file_.records().size()),
+        is_selected_(file_.records().size()),
+        is_left_out_(file_.records().size()) {
+    draft_.excerpt.page.is_from_beginning = true;
+    describe_for_emergency(step, hospital, patient, draft_.excerpt.page);
+    draft_.excerpt.lost_periods = lost_periods_of(step);
+    room_ -= encode_secret(draft_.excerpt).size();
+  }
+
+  ExcerptDraft draft() {
+    find_updates();
+    select();
+    // Ranks among the selected records alone do not change when another record comes.
+    for (const auto& [i, rank] : rank_file(file_, [&](std::size_t one) -> bool { return is_selected_[one]; })) add(i, rank);
+    // An erased record has no topic any more, yet a reader has to delete the copy.
+    for (std::size_t i = file_.records().size(); i-- > 0;) {
+      if (cover_.records[i].is_in && file_.records()[i].is_erased && !is_selected_[i]) add(i, clinical::Rank::other);
+    }
+    mark_gaps();
+    return std::move(draft_);
+  }
+
+ private:
+  struct Update {
+    std::size_t by = 0;
+    std::uint32_t position = clinical::RecordUpdate::no_position;
+  };
+
+  // Only records that an emergency covers count, so an excluded one leaves no trace.
+  void find_updates() {
+    const auto link = [&](std::optional<std::size_t> record, std::optional<std::size_t> by, std::uint32_t position) {
+      if (record && by && cover_.records[*record].is_in && cover_.records[*by].is_in) updates_[*record].push_back({*by, position});
+    };
+    for (std::size_t i = 0; i < updates_.size(); ++i) {
+      link(file_.replaced_by(file_.records()[i]), i, clinical::RecordUpdate::no_position);
+      if (file_.facts(i) == nullptr) continue;
+      for (const auto& update : file_.facts(i)->updates.items)
+        link(file_.index_of(update.record), file_.index_of(update.by), update.position);
+    }
+  }
+
+  void select() {
+    std::vector<std::size_t> pending;
+    for (std::size_t i = 0; i < is_selected_.size(); ++i) {
+      if (!cover_.records[i].is_in) continue;
+      const clinical::RecordFacts* const facts = file_.facts(i);
+      if (facts == nullptr) ++draft_.unanalysed;
+      // A record that was damaged before its analysis may be about anything.
+      if (facts != nullptr && (has_excerpt_content(*facts) || (facts->is_unreadable && file_.records()[i].damage))) pending.push_back(i);
+    }
+    while (!pending.empty()) {
+      const std::size_t i = pending.back();
+      pending.pop_back();
+      if (is_selected_[i]) continue;
+      is_selected_[i] = true;
+      for (const Update& update : updates_[i]) pending.push_back(update.by);
+    }
+  }
+
+  void add(std::size_t i, clinical::Rank rank) {
+    const FileRecord& record = file_.records()[i];
+    const bool is_wanted = !record.is_erased && !has_ended(record.state);
+    if (!is_wanted || record.is_hidden) {
+      add_item(i, rank, false);
+      is_left_out_[i] = is_wanted;
+    } else {
+      is_left_out_[i] = record.damage || unreadable_.contains(record.htxm) || !add_item(i, rank, true);
+    }
+    if (is_left_out_[i]) ++draft_.excerpt.left_out;
+  }
+
+  // Returns false if the item, or its record, does not fit.
+  bool add_item(std::size_t i, clinical::Rank rank, bool has_bytes) {
+    const FileRecord& record = file_.records()[i];
+    std::vector<CatalogueItem>& items = draft_.excerpt.page.items.items;
+    const ExcerptRecord empty{RecordHead{{}, record.htxm, {}}};
+    // Each update may become a mark.
+    const std::uint64_t beside = has_bytes ? encode(empty).size() + record.size + (updates_[i].size() * sizeof(std::uint32_t)) : 0;
+    if (beside + encode(record.terms).size() > room_ || items.size() == CataloguePage::most_items) return false;
+    CatalogueItem item = emergency_item(step_, file_, record, cover_.records[i], rank, reports_);
+    if (!has_bytes)
+      item = {.place = item.place,
+              .state = item.state,
+              .terms = item.terms,
+              .earlier = item.earlier,
+              .corrected_by = item.corrected_by,
+              .is_hidden = item.is_hidden};
+    const std::uint64_t size = beside + encode(item).size();
+    if (size > room_) return false;
+    room_ -= size;
+    items.push_back(std::move(item));
+    listed_.push_back({i, has_bytes});
+    if (has_bytes) draft_.excerpt.records.items.push_back(empty);
+    if (has_bytes) draft_.bodies.push_back({record.body, record.size});
+    return true;
+  }
+
+  // Marks the entries that a missing record updates, and names no correction that is not listed.
+  void mark_gaps() {
+    std::set<TransactionHash> listed;
+    for (const Listed& one : listed_) listed.insert(file_.records()[one.record].htxm);
+    for (std::size_t n = 0; n < listed_.size(); ++n) {
+      CatalogueItem& item = draft_.excerpt.page.items.items[n];
+      if (item.corrected_by && !listed.contains(*item.corrected_by)) item.corrected_by.reset();
+      if (!listed_[n].has_bytes) continue;
+      std::set<std::uint32_t> outdated(item.outdated.items.begin(), item.outdated.items.end());
+      for (const Update& update : updates_[listed_[n].record]) {
+        const bool has_room = outdated.size() < CatalogueItem::most_outdated;
+        if (has_room && is_left_out_[update.by] && update.position != clinical::RecordUpdate::no_position) outdated.insert(update.position);
+      }
+      item.outdated.items.assign(outdated.begin(), outdated.end());
+    }
+  }
+
+  struct Listed {
+    std::size_t record = 0;
+    bool has_bytes = false;
+  };
+
+  const WriteSet& step_;
+  const std::set<TransactionHash>& unreadable_;
+  PatientFile file_;
+  FileCover cover_;
+  std::vector<ErrorReport> reports_;
+  std::vector<std::vector<Update>> updates_;  // of each record
+  std::vector<bool> is_selected_, is_left_out_;
+  std::vector<Listed> listed_;  // beside the page's items
+  std::uint64_t room_ = excerpt_room;
+  ExcerptDraft draft_;
+};
+
+}  // namespace
+
+Bytes32 ExcerptDraft::digest() const {
+  const SecretBytes encoded = encode_secret(excerpt);
+  return hash({as_bytes("excerpt draft"), encoded.expose()});
+}
+
+ExcerptDraft select_excerpt(const WriteSet& step, const Identity& hospital, const Identity& patient,
+                            const std::set<TransactionHash>& unreadable) {
+  return ExcerptSelector(step, hospital, patient, unreadable).draft();
+}
+
+LaterRecords judge_later_records(const WriteSet& step, const Identity& patient, const RecordPlace& from) {
+  std::vector<std::pair<RecordPlace, TransactionHash>> later;
+  step.for_each_from(records_by_place, encode(patient), encode(std::pair(patient, from)),
+                     [&](const auto& key, const TransactionHash& htxm) { later.emplace_back(key.second, htxm); });
+  LaterRecords found = LaterRecords::irrelevant;
+  for (const auto& [place, htxm] : later) {
+    const auto facts = step.get(record_facts, {patient, place});
+    if (facts && facts->derivation == clinical::derivation_version) {
+      const bool is_linked = !facts->updates.items.empty() || !facts->version_of.items.empty();
+      if (is_linked || facts->is_unreadable || has_excerpt_content(*facts)) found = LaterRecords::relevant;
+      continue;
+    }
+    // Neither an erased record nor the hospital's own notice is ever analysed.
+    const HeldRecord record = step.get(held_records, htxm).value();
+    if (!record.is_erased && record.terms.doctor != desk()) return LaterRecords::unanalysed;
+    if (record.is_erased) found = LaterRecords::relevant;
+  }
+  return found;
+}
+
+}  // namespace caduceus::roles
