@@ -8,10 +8,10 @@ import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 // Whatever is not listed here must be refused to clerks and privacy officers.
 const names = (text) => text.trim().split(/\s+/);
 const forAll = names(`directory disputes doctors error-reports feeds invitations members namesakes numbers orders patients records
-  refused-merges held paper-patients privacy-notice shares status`);
+  refused-merges missing-care held paper-patients privacy-notice shares status`);
 const rights = {
   clerk: names(`answer answer-report approve bind-number cancel-invitation cancel-order dismiss-merge erase finger-code finger-touch invite
-    name-patient enrol-on-paper paper-card paper-done record-death remove-patient represent reset-pin unbind-number`),
+    name-patient enrol-on-paper paper-card paper-done record-death remove-patient represent reset-pin settle-care unbind-number`),
   'privacy-officer': names('audit emergencies log logged-doctors review staff-log'),
 };
 const isAllowed = (role, name) => !rights[role] || forAll.includes(name) || rights[role].includes(name);

@@ -64,6 +64,7 @@ export function Today() {
       <div class="tasks">
         <PendingOrders />
         <Later draw={({ CardsNeeded }) => <CardsNeeded />} />
+        <Later draw={({ MissingCare }) => <MissingCare />} />
         {mayChange && <Later draw={({ UnconfirmedPatients }) => <UnconfirmedPatients />} />}
         <Later draw={({ WaitingResults }) => <WaitingResults />} />
         {mayChange && <Later draw={({ BirthDatesNeeded }) => <BirthDatesNeeded />} />}
