@@ -101,13 +101,32 @@ async function atTheConsole(browser) {
   await kim.page.keyboard.press('Enter');
   await kim.page.locator('nav').waitFor();
 
-  assert.match(await merge('003', '004'), /MSA\|AA/);
+  assert.match(await merge('003', '004'), /MSA\|AA\|003\|merged/);
   assert.match(await merge('002', '004'), /MSA\|A[ER]/);
   await kim.sees('002 → 004');
   await look('merges');
   await kim.press('Mark as checked');
   await kim.page.getByText('Merges to check').first().waitFor({ state: 'detached' });
   await assert.rejects(desk('dismiss-merge', '--merge', 'none'), /no refused merge/);
+
+  assert.match(await merge('T42', '004'), /MSA\|AA\|T42\|send_again/);
+  await kim.sees("Another medical record number was merged into the patient's");
+  const [listed, ...others] = (await desk('missing-care')).patients;
+  assert.deepEqual([listed.known_as, listed.after_merge, listed.after_emergency, others], ['Ann Lee', true, false, []]);
+  const isPartial = async () => {
+    await app('ann-3', 'sync');
+    return JSON.stringify(await app('ann-3', 'summary')).includes('may be missing, because they were not added');
+  };
+  assert.equal(await isPartial(), true);
+  await look('missing-care');
+  await kim.press('Mark as sent again');
+  await look('settling');
+  await kim.confirm('Confirm');
+  await kim.sees('No records have to be sent again.');
+  assert.equal(await isPartial(), false);
+  const { entries } = await desk('staff-log', '--action', 'settle-care');
+  assert.match(JSON.stringify(entries), new RegExp(listed.patient));
+  await assert.rejects(desk('settle-care', '--patient', listed.patient), /not on the list/);
 
   await kim.go('patients');
   await kim.fill('Find a patient', '003');

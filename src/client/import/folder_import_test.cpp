@@ -103,6 +103,13 @@ struct folder_import : testing::Test {
     target.most_calls = most_calls;
     return run_on_threads(1);
   }
+  // Returns which of the members m1 to m4, whose care is missing, an import settles.
+  Ids settled_by_import() {
+    target = {};
+    for (const char* number : {"m1", "m2", "m3", "m4"}) target.awaited.push_back({Role::patient, {number}, 1});
+    EXPECT_TRUE(run_on_threads(1));
+    return target.settled;
+  }
   bool run_on_threads(std::size_t threads) {
     tally = Tally(Language::english);
     return import_folder({input.path(), state.path(), state.path() / "journal"}, target, tally, threads).has_value();
@@ -113,6 +120,25 @@ struct folder_import : testing::Test {
     return counts;
   }
 };
+
+TEST_F(folder_import, settles_the_missing_care_of_patients_whose_items_were_all_taken) {
+  put("Patient.ndjson", patient("a", "m1") + patient("b", "m2") + patient("c", "m3") + patient("e", "m5"));
+  put("Observation.ndjson", result("1", "a") + result("2", "b") + result("bad", "b") + result("3", "e"));
+  EXPECT_EQ(settled_by_import(), Ids{"m1"}) << "m3 has only a Patient, m4 nothing, and m5 lacks nothing";
+  EXPECT_EQ(tally.totals.care_settled.value_or(0), 1U);
+  EXPECT_EQ(tally.totals.care_unsettled.value_or(0), 1U);
+}
+
+TEST_F(folder_import, settles_nobody_if_a_skipped_item_may_be_anybodys) {
+  put("Patient.ndjson", patient("a", "m1") + patient("t", "twin"));
+  put("Observation.ndjson", result("1", "a"));
+  EXPECT_EQ(settled_by_import(), Ids{});
+  put("Patient.ndjson", patient("a", "m1"));
+  put("Observation.ndjson", result("1", "a") + "{cut off\n");
+  EXPECT_EQ(settled_by_import(), Ids{});
+  put("Observation.ndjson", result("1", "a"));
+  EXPECT_EQ(settled_by_import(), Ids{"m1"});
+}
 
 TEST_F(folder_import, sends_members_resources_with_what_they_refer_to_and_nothing_else) {
   put("Patient.ndjson", patient("a", "m1") + patient("b", "x2"));

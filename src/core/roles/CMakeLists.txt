@@ -143,6 +143,7 @@ caduceus_test(roles
           hospital/emergency/hospital_emergency_test.cpp hospital/patients/hospital_patients_test.cpp hospital/records/hospital_publishing_test.cpp
           hospital/consent/catalogues_test.cpp hospital/consent/coverage_test.cpp hospital/consent/long_file_test.cpp
           hospital/lifecycle/console_requests_test.cpp hospital/mail/notifications_test.cpp hospital/patients/numbers_test.cpp
+          hospital/patients/missing_care_test.cpp hospital/state/bars_test.cpp
           hospital/lifecycle/orders_test.cpp hospital/lifecycle/standings_test.cpp hospital/patients/paper_entries_test.cpp
           hospital/lifecycle/hospital_readmission_test.cpp hospital/patients/hospital_sealed_backups_test.cpp hospital/members/hospital_shares_test.cpp
           hospital/records/feeds_test.cpp hospital/records/intake_test.cpp hospital/lifecycle/register_search_test.cpp hospital/audit/staff_log_test.cpp

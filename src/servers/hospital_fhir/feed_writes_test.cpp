@@ -185,6 +185,14 @@ TEST_F(FeedWritesTest, AMergeIsFollowedFromEitherSide) {
   EXPECT_EQ(roles::NumberTable(view).held_by(nora).former.items.size(), 3U);
 }
 
+TEST_F(FeedWritesTest, AMergeOfATemporaryNumberWarnsUntilItIsSettled) {
+  const std::string merged = person("7", link("replaces", "{'identifier':{'system':'urn:mrn','value':'T42'}}"));
+  EXPECT_EQ(send("PUT", "Patient/a", merged), "201 written send_again");
+  EXPECT_EQ(send("PUT", "Patient/a", merged), "200 repeat send_again");
+  EXPECT_TRUE(node.ask(roles::SettleMissingCare{{{nora}}, now}));
+  EXPECT_EQ(send("PUT", "Patient/a", merged), "200 repeat");
+}
+
 TEST_F(FeedWritesTest, AMergeOfDifferentPeopleIsRefusedAndListed) {
   EXPECT_EQ(send("PUT", "Patient/twin", person("97", link("replaces", to_nora), "Ida Vik")), "422 refused");
   EXPECT_EQ(send("PUT", "Patient/a", person("7", link("replaces", "{'identifier':{'system':'urn:mrn','value':'8'}}"))),

@@ -63,6 +63,19 @@ TEST_F(MllpReceiverTest, RefusesAnUndeclaredCharacterSetUnlessTheFeedStatesIt) {
   EXPECT_EQ(charted(clinical::Section::medicines), "Levothyroxine 50 µg");
 }
 
+TEST_F(MllpReceiverTest, AMergeOfATemporaryNumberAsksForItsMessagesUntilTheyAreSettled) {
+  const std::string allergy = "AL1|1|DA|^Contrast medium", merged = "MRG|T42^^^H1^MR";
+  const std::string own = std::exchange(pid, "T42^^^H1^MR||Trauma^Delta");
+  EXPECT_EQ(send("ADT^A04", allergy), "AA not_member");
+  pid = own;
+  EXPECT_EQ(send("ADT^A40", merged), "AA send_again");
+  EXPECT_EQ(send("ADT^A40", merged + "\rAL1|1|DA|^Latex"), "AA send_again");
+  EXPECT_EQ(charted(), "Latex");
+  EXPECT_EQ(send("ADT^A08", allergy), "AA stored");
+  EXPECT_TRUE(node.ask(roles::SettleMissingCare{{{nora}}, now}));
+  EXPECT_EQ(send("ADT^A40", merged), "AA merged");
+}
+
 TEST_F(MllpReceiverTest, AFhirFeedStatesTheCharacterSetOfAttachments) {
   const std::string file = to_base64(as_bytes(message("ADT^A08", "AL1|1|DA|^\xab\x43\xc5\xf0\xaf\xc0")));
   const IntakeEntry entry{

@@ -244,5 +244,57 @@ TEST_F(RecordCataloguesTest, AnEmergencyListsTokensThatRead) {
   EXPECT_EQ(log().size(), 2U);
 }
 
+TEST_F(RecordCataloguesTest, ABarEndsListsAndReadsAndOutlastsARestart) {
+  const SupWorld::Member& member = patient_->member;
+  const auto signed_bars = [&](const roles::Bars& bars) {
+    roles::SetBars set{roles::make_card(ppub(), member.keys.signing, member.sealing, hospital().identity(), world().rng), bars, {}};
+    set.signature = sign(ppub(), member.keys.signing, roles::SetBars::purpose, set.signed_bytes(), world().rng);
+    return set;
+  };
+  const Keyslot keyslot = enrol(1);
+  name_keyslot(keyslot);
+  const EmergencyRequest unlock = guest_opening().request();
+  licences_.emplace(guest().identity(), unlock.licence);
+  const SecretKey token = roles::list_token(agreement_->factors(), keyslot_hash(keyslot));
+  auto shown = showing(guest(), roles::EmergencyRight{unlock, roles::list_proof(token, unlock)}), query = shown;
+  EXPECT_EQ(list(guest(), query), "1.2 1.1 ");
+
+  const roles::Bars bars{{roles::Bar{guest().identity().name, NodeClock::wall()}}};
+  roles::SetBars forged = signed_bars({});
+  forged.bars = bars;
+  EXPECT_EQ(refusal(patient(), forged), "signature_invalid");
+  EXPECT_EQ(answer_to(patient(), signed_bars(bars)), bars);
+  restart();
+  EXPECT_EQ(answer_to(patient(), signed_bars({})), bars);
+  EXPECT_EQ(reason(read_by({{1, 2}}, {&page_.tokens.items.at(0).value()})), "emergency_barred");
+  EXPECT_EQ(list(guest(), query), "emergency_barred");
+  EXPECT_EQ(list(guest(), shown), "emergency_barred");
+  EXPECT_EQ(refusal(guest().identity(), roles::AskSlot{patient(), {}, unlock.licence}), "emergency_barred");
+  EXPECT_EQ(log().size(), 1U);
+}
+
+TEST_F(RecordCataloguesTest, OnlyTheEndorsingHospitalLogsTheUnlockOfAPatientWhoIsNotLinked) {
+  const Identity stranger{Role::patient, {"stranger"}, 1};
+  const auto show_unlock = [&](const Reader& who, const Reader& endorser, bool is_signed) {
+    const EmergencyScope opened{stranger, hospital().identity(), {}, world().rng.bytes<32>()};
+    const EmergencyTerms terms{EmergencyKind::open, who.identity(), who.hospital, emergency_hash(EmergencyKind::open, opened), {}, 3,
+                               NodeClock::wall()};
+    commit(world().sign(terms, who, endorser));
+    EmergencyRequest request = requester(who, opened, hash_of(terms)).request();
+    licences_.insert_or_assign(who.identity(), request.licence);
+    if (!is_signed) request.time = request.time + 1;
+    auto query = showing(who, roles::EmergencyRight{request});
+    const std::string first = list(who, query);
+    EXPECT_EQ(list(who, query), first);
+    return first;
+  };
+  const std::size_t before = log().size();
+  EXPECT_EQ(show_unlock(guest(), world().hospital(1), true), "emergency_marks");
+  EXPECT_EQ(show_unlock(doctor(), hospital(), false), "request_signature");
+  EXPECT_EQ(log().size(), before);
+  EXPECT_EQ(show_unlock(doctor(), hospital(), true), "emergency_marks");
+  EXPECT_EQ(log().size(), before + 1);
+}
+
 }  // namespace
 }  // namespace caduceus

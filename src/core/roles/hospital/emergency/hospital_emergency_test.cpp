@@ -5,6 +5,7 @@
 
 #include "core/roles/emergency/index_entries.h"
 #include "core/roles/hospital/records/hospital_records.h"
+#include "core/roles/hospital/state/bars.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/emergency_rows.h"
 #include "test/hospital_tables.h"
@@ -54,6 +55,20 @@ struct HospitalEmergency : testing::Test, HospitalTables {
     tables.apply(writes);
     return {};
   }
+  // Makes an opening whose nonce names a lock of this kind.
+  Opening opening_at(threshold::ScanKind kind, Byte which, const std::string& by = "dr-lee.st-luke", const std::string& whom = "p4t13nt") {
+    Opening made = opening(which, by, "st-luke", whom);
+    made.request.scope.nonce = threshold::opening_nonce({kind, 1}, {which});
+    made.view.committed->hur = emergency_hash(EmergencyKind::open, made.request.scope);
+    return made;
+  }
+  Checked<void> compare(const Opening& one) {
+    WriteSet writes(tables);
+    TRY_VOID(check_opening(writes, self, one.request, one.view));
+    TRY_VOID(count_attempt(writes, one.request, one.view.now));
+    tables.apply(writes);
+    return {};
+  }
 };
 using hospital_emergency = HospitalEmergency;
 
@@ -91,6 +106,47 @@ TEST_F(hospital_emergency, a_doctor_opens_ten_indexes_a_day) {
   EXPECT_EQ(record_emergency(writes, late.request, prepared.memory, after, now).error(), Reject::emergency_limit) << "prepared before";
   EXPECT_TRUE(writes.writes().empty());
   EXPECT_TRUE(open(opening(11, "dr-mallory.st-luke", "st-luke", whom(10))));
+}
+
+// R21.
+TEST_F(hospital_emergency, failed_fingers_never_lock_out_the_card) {
+  constexpr auto by_finger = threshold::ScanKind::finger, by_card = threshold::ScanKind::card;
+  Byte n = 0;
+  while (n < most_openings_of_backer) ASSERT_TRUE(compare(opening_at(by_finger, ++n)));
+  EXPECT_EQ(compare(opening_at(by_finger, ++n)).error(), Reject::emergency_limit);
+  for (std::uint32_t i = most_openings_of_backer; i < most_openings_of_doctor; ++i)
+    ASSERT_TRUE(compare(opening_at(by_finger, ++n, "dr-lee.st-luke", std::to_string(i))));
+  EXPECT_EQ(compare(opening_at(by_finger, ++n, "dr-lee.st-luke", "another")).error(), Reject::emergency_limit);
+  for (std::uint32_t i = 0; i < most_card_openings_of_doctor; ++i) ASSERT_TRUE(compare(opening_at(by_card, ++n)));
+  EXPECT_TRUE(compare(opening_at(by_card, n))) << "a further attempt is no further opening";
+  EXPECT_EQ(compare(opening_at(by_card, ++n)).error(), Reject::emergency_limit);
+  EXPECT_TRUE(compare(opening_at(by_card, ++n, "dr-wu.st-luke")));
+}
+
+// R21.
+TEST_F(hospital_emergency, cards_use_up_no_finger) {
+  for (Byte n = 0; n < 12; ++n) ASSERT_TRUE(compare(opening_at(threshold::ScanKind::card, n)));
+  EXPECT_TRUE(compare(opening_at(threshold::ScanKind::finger, 12)));
+}
+
+// R21.
+TEST_F(hospital_emergency, an_old_keyslot_never_counts_as_a_card) {
+  enrol();
+  Byte n = 0;
+  while (n < most_openings_of_backer) ASSERT_TRUE(open(opening_at(threshold::ScanKind::card, ++n)));
+  EXPECT_EQ(open(opening_at(threshold::ScanKind::card, ++n)).error(), Reject::emergency_limit);
+}
+
+TEST_F(hospital_emergency, a_barred_doctor_unlocks_nothing_and_a_colleague_does) {
+  enrol();
+  step([&](WriteSet& writes) { EXPECT_TRUE(keep_bar(writes, patient.signing.identity, {{"dr-lee.st-luke"}, now}, now)); });
+  EXPECT_EQ(open(opening(1)).error(), Reject::emergency_barred);
+  EXPECT_EQ(compare(opening_at(threshold::ScanKind::card, 2)).error(), Reject::emergency_barred);
+  Opening uncommitted = opening(3);
+  uncommitted.view.committed.reset();
+  EXPECT_EQ(compare(uncommitted).error(), Reject::emergency_not_committed) << "R22";
+  EXPECT_TRUE(open(opening(4, "dr-wu.st-luke")));
+  EXPECT_TRUE(compare(opening_at(threshold::ScanKind::card, 5, "dr-wu.st-luke")));
 }
 
 // R22.

@@ -9,6 +9,7 @@
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/lifecycle/standings.h"
 #include "core/roles/hospital/patients/desk_codes.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/state/plain_handlers.h"
@@ -268,6 +269,21 @@ TEST_F(RecordNumbersTest, MergesGoBothWaysAndRepeatsChangeNothing) {
   EXPECT_EQ(merge(numbered("C"), numbered("A")), NumberVerdict::member);
   EXPECT_EQ(in_use(), Values{"A"});
   for (const char* value : {"A", "B", "C", "X"}) EXPECT_EQ(whose(value), ann);
+}
+
+TEST_F(RecordNumbersTest, CareBeforeAMergeIsAGap) {
+  EXPECT_EQ(merge(numbered("A"), numbered("B")), NumberVerdict::member);
+  EXPECT_EQ(merge(numbered("X", "1900-01-01"), numbered("B")), NumberVerdict::other_birth_date);
+  EXPECT_FALSE(missing_care_of(view, ann)) << "neither a new number nor a refused merge brings any care";
+  const std::uint64_t cursor = ask(ListJoined{0, 9}).cursor;
+  EXPECT_EQ(merge(numbered("X", "", "Unknown Female"), numbered("B")), NumberVerdict::member);
+  EXPECT_EQ(ask(ListJoined{cursor, 9}).patients.items.at(0).member.patient, ann);
+  const PatientWithMissingCare listed = ask(ListMissingCare{}).rows.items.at(0);
+  EXPECT_EQ(listed.name.value().known_as.value, "Ann Lee");
+  EXPECT_EQ(listed.care, (MissingCare{Time(now.value() - care_before_merge), now, false, true}));
+  ask(SettleMissingCare{{{ann}}, now});
+  EXPECT_EQ(merge(numbered("X"), numbered("B")), NumberVerdict::member);
+  EXPECT_TRUE(ask(ListMissingCare{}).rows.items.empty()) << "the merge was only repeated";
 }
 
 TEST_F(RecordNumbersTest, ADoubtfulMergeChangesNothingAndIsListedOnce) {

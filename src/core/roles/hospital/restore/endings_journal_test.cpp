@@ -6,6 +6,7 @@
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/restore/repeated_erasures.h"
+#include "core/roles/hospital/state/bars.h"
 #include "test/custody_steps.h"
 #include "test/own_certificates.h"
 
@@ -85,6 +86,18 @@ TEST_F(EndingsJournalTest, ARestoreRepeatsThePatientsLastChoices) {
   EXPECT_TRUE(journal.replay(restored, state(), 9, steps.time, rng).is_all);
   EXPECT_TRUE(roles::has_choice(restored, patient, {1}));
   EXPECT_FALSE(roles::has_choice(restored, patient, {2}));
+  EXPECT_FALSE(journal.next_entries(restored, rng));
+}
+
+TEST_F(EndingsJournalTest, ARestoreKeepsASecondBar) {
+  const Identity reported{Role::doctor, {std::string(64, 'd')}, 1};
+  const Time first = steps.time;
+  const roles::Bar second{reported.name, first + 2};
+  for (const roles::Bar& one : {roles::Bar{reported.name, first}, roles::Bar{reported.name, first + 1, true}, second})
+    end(roles::BarSet{patient, one});
+  roles::WriteSet restored(backup);
+  EXPECT_TRUE(journal.replay(restored, state(), 9, steps.time, rng).is_all);
+  EXPECT_EQ(roles::bars_of(restored, patient, steps.time).items, std::vector{second});
   EXPECT_FALSE(journal.next_entries(restored, rng));
 }
 
