@@ -178,6 +178,7 @@ export async function emergency(net, her) {
   await she.fill('What was wrong?', 'I was awake.');
   await she.press('Send to the hospital');
   await she.sees('has not answered yet');
+  await she.sees('is barred from emergency access until');
   expect(JSON.stringify(await net.of('h4', 'hospital', 'disputes')).includes('I was awake.'), 'his hospital has no dispute');
   await she.to('Account');
   await she.follow('Recovery and backup');

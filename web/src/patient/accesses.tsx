@@ -75,6 +75,7 @@ export function sentenceOf(access: Access) {
   const n = access.records.length;
   if (access.kind === "consented") return tell("read_consented", { ...who, n });
   if (access.kind === "listed" || access.kind === "authored") return tell(`read_${access.kind}`, { ...who, n });
+  if (access.excerpt_of) return tell("read_excerpt", { ...who, owner: hospitalName(access.excerpt_of) });
   if (access.kind === "looked_up") return tell("looked_up", who);
   if (access.kind === "opened") return tell("opened", { ...who, lock: lockName(access.opened_by ?? "scan") });
   return tell(access.in_log ? "read_emergency" : "asked_emergency", { ...who, n });

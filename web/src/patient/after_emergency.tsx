@@ -10,14 +10,12 @@ import { say, tell } from "../words/patient.ts";
 import { whyPending, whyStalled } from "./lock_change.tsx";
 import { call, type Status, useReport } from "./operations.ts";
 
-export const whyItContinues = (access: ContinuingAccess) => say("access_continues_why", { time: formatTime(access.until) });
-
 export function ContinuingNotice({ of: access }: { of: ContinuingAccess }) {
   const { report: status } = useReport("status", { offline: true });
   const [isAsking, setAsking] = useState(false);
   return (
     <Notice tone="warning" title={say("access_continues")}>
-      <p>{whyItContinues(access)}</p>
+      <p>{say("access_continues_why", { time: formatTime(access.until) })}</p>
       {status && access.is_ending && <p>{`${say("access_is_ending")} ${whyPending(status)}`}</p>}
       {status && !access.is_ending && !status.small_network && (
         <div class="actions">

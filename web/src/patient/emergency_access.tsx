@@ -8,7 +8,8 @@ import { Button, Card, Details, Dialog, Form, Notice, TextField } from "../parts
 import { isFinger } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { Concerns, isAlarm, sentenceOf } from "./accesses.tsx";
-import { AddEmergencyHospital, ContinuingNotice, whyItContinues } from "./after_emergency.tsx";
+import { AddEmergencyHospital, ContinuingNotice } from "./after_emergency.tsx";
+import { BarNotice } from "./doctor_bar.tsx";
 import { joinPages, withoutRepeated } from "./looks.ts";
 import { type Access, call, type Dispute, useReport } from "./operations.ts";
 import { NamedRecords } from "./record_list.tsx";
@@ -16,7 +17,7 @@ import { useEndOfRepresentation } from "./representative.tsx";
 
 // Sums up an emergency as its furthest step. Records that were only asked for do not count as read.
 export function wholeOf(accesses: readonly Access[]): Access {
-  const rank = (one: Access) => (one.kind === "read" ? 2 + Number(one.in_log) : Number(one.kind === "opened"));
+  const rank = (one: Access) => (one.kind === "read" && one.in_log ? 4 : ["opened", "read", "read_excerpt"].indexOf(one.kind) + 1);
   const furthest = accesses.reduce((best, one) => (rank(one) >= rank(best) ? one : best));
   const steps = accesses.filter((one) => rank(one) === rank(furthest));
   return { ...furthest, records: [...new Set(steps.flatMap((one) => one.records))] };
@@ -63,7 +64,7 @@ export function useAdviceAfterUse() {
 const reasons = ["reason_1", "reason_2", "reason_3", "reason_4", "reason_5", "reason_6", "reason_7", "reason_8", "reason_9"] as const;
 
 export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
-  const { accesses, disputes, whole, isWaiting, htxu, continues } = emergency;
+  const { accesses, disputes, whole, isWaiting, htxu, continues, bar } = emergency;
   const [isReporting, setReporting] = useState(false);
   const answers = disputes.filter((one) => one.is_reply_new).map((one) => one.htxu);
   const markSeen = () => call("seen", { emergencies: emergency.ids, ...(answers.length > 0 && { answers }) });
@@ -95,6 +96,10 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
       <p class="quiet">{[doctorSpeciality(whole.doctor), formatTime(whole.time)].filter(Boolean).join(" · ")}</p>
       <p>{tell("because", { reason: [...why].join(" · ") })}</p>
       {whole.kind === "opened" && whole.opened_by && isFinger(whole.opened_by) && <p class="hint">{say("finger_may_differ")}</p>}
+      {accesses.map(
+        ({ excerpt_of: owner, hospital }) =>
+          owner && <p class="hint">{tell("read_excerpt_why", { owner: hospitalName(owner), holder: hospitalName(hospital) })}</p>,
+      )}
       <Concerns of={withoutRepeated(accesses)} />
       <Details summary={say("what_happened")}>
         <ol class="history">
@@ -111,11 +116,12 @@ export function EmergencyAccess({ of: emergency }: { of: Emergency }) {
         {whole.records.length > 0 && <NamedRecords names={whole.records} />}
       </Details>
       <AddEmergencyHospital hospital={emergency.hospital_to_add} />
+      {bar && <BarNotice of={bar} />}
       {continues && disputes.length > 0 && <ContinuingNotice of={continues} />}
       {disputes.map((one) => (
         <DisputeView key={one.dispute} of={one} />
       ))}
-      {isReporting && <ReportDialog continues={continues} onClose={() => setReporting(false)} onSend={report} />}
+      {isReporting && <ReportDialog onClose={() => setReporting(false)} onSend={report} />}
     </Card>
   );
 }
@@ -141,21 +147,16 @@ function DisputeView({ of: { reply, words, hospital: id, is_reply_new: isNew } }
 }
 
 interface ReportInput {
-  continues: Emergency["continues"];
   onClose: () => void;
   onSend: (words: string) => Promise<void>;
 }
 
-function ReportDialog({ continues, onClose, onSend }: ReportInput) {
+function ReportDialog({ onClose, onSend }: ReportInput) {
   const [words, setWords] = useState("");
   return (
     <Dialog title={say("dispute_title")} onClose={onClose}>
       <p>{say("dispute_why")}</p>
-      {continues && (
-        <Notice title={say("access_continues")}>
-          {whyItContinues(continues)} {say(continues.is_ending ? "access_is_ending" : "end_after_report")}
-        </Notice>
-      )}
+      <Notice>{say("report_bars")}</Notice>
       <Form send={say("send_dispute")} onSend={() => onSend(words)}>
         <TextField label={say("your_words")} value={words} onValue={setWords} rows={4} mostBytes={4096} required />
       </Form>

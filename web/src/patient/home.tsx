@@ -32,7 +32,9 @@ export function useWaiting(): number {
 export function HomePage() {
   const { emergencies, consented } = useHistory();
   const newRecords = useNewRecords().report?.records;
-  const reported = emergencies.filter((one) => !one.isWaiting && one.disputes.some(({ reply }) => reply === null));
+  const reported = emergencies.filter(
+    ({ isWaiting, disputes, bar }) => !isWaiting && (disputes.some(({ reply }) => reply === null) || !!bar?.unconfirmed.length),
+  );
   const { warning, isKnown } = useReleaseWarning();
   return (
     <Page title={say("home")}>

@@ -36,8 +36,8 @@ export const { say, tell, table } = wordsOf({
   ],
   stranger: ["I do not recognise a reader", "不认识的人看了我的病历怎么办？"],
   stranger_answer: [
-    "If it was emergency access, choose “Report it” there, and replace your emergency card. Otherwise stop sharing, and ask for the hospital's privacy officer.",
-    "如果是紧急访问，请在该条记录上选择“提出异议”，并更换急救卡。其他情况请停止共享，并联系医院的隐私专员。",
+    "If it was emergency access, choose “Report it” there, which ends that access, and replace your emergency card. Otherwise stop sharing, and ask for the hospital's privacy officer.",
+    "如果是紧急访问，请在该条记录上选择“提出异议”以终止访问，并更换急救卡。其他情况请停止共享，并联系医院的隐私专员。",
   ],
   summary: ["What does my summary leave out?", "健康摘要不包含哪些内容？"],
   summary_answer: [
