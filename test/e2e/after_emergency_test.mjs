@@ -1,5 +1,5 @@
 // After an emergency the patient is in control, by commands and in the apps. A doctor whose hospital the patient has not added is told where
-// to record instead, and the patient is offered that hospital. A dispute says that the access continues, and what it offers ends it.
+// to record instead, and the patient is offered that hospital. While a hospital lacks its bar, a dispute offers a new card, too.
 //   node after_emergency_test.mjs BUILD [FOLDER]    screenshots go to the folder; LOCALE=zh-CN runs the apps in Chinese
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -87,17 +87,20 @@ async function aDisputeOffersWhatEndsTheAccess() {
   const [disputed] = (await wallet('accesses')).emergencies;
   assert.equal(disputed.accesses[0].doctor, 'kim.h3');
 
+  await net.daemon('h2').stop();
   const said = await printed('dispute', disputed.htxu, '--words', 'I was awake.');
-  assert.match(said, /A dispute does not end the access\. Until \d{4}-.* can read your records, including new ones/);
-  const [, offered] = /run: caduceus patient (.*)$/m.exec(said);
+  assert.match(said, /Not confirmed yet by h2: there kim\.h3 may still read your records/);
+  assert.match(said, /Not every hospital has ended this access yet\. Until \d{4}-.* may still read your records there/);
+  const [, offered] = /minutes, run: caduceus patient (.*)$/m.exec(said);
   assert.equal(offered, 'emergency card --renew --remove left-thumb');
   const { continues } = await wallet('dispute', disputed.htxu, '--words', 'I was awake.');
   assert.deepEqual([continues.is_ending, continues.remove], [false, ['left-thumb']]);
   assert.ok(continues.until >= (await net.of('kim', 'doctor', 'emergency', 'cases')).cases[0].until);
-  assert.match(await printed('accesses', '--lang', 'zh'), /提出异议不会终止此次访问/);
+  assert.match(await printed('accesses', '--lang', 'zh'), /尚有医院未终止此次访问/);
   assert.equal((await wallet('accesses')).emergencies[0].hospital_to_add, undefined, 'a disputed emergency offers no hospital');
   await prescribe('Sertraline');
-  assert.deepEqual(await medicinesRead('kim', accepted.case), ['Sertraline']);
+  await assert.rejects(medicinesRead('kim', accepted.case), /reported|emergency_barred/);
+  assert.deepEqual(await medicinesRead('dr-garcia', opened.case), ['Sertraline']);
 
   await assert.rejects(wallet('emergency', 'card', '--renew', '--remove', 'right-ring'), /right-ring/);
   await net.daemon('m1').stop();
@@ -106,10 +109,10 @@ async function aDisputeOffersWhatEndsTheAccess() {
   await net.start('m1');
   await eventually('the new card is active', async () => !(await wallet('sync')).locks_pending);
   assert.ok((await wallet('accesses')).emergencies.every((one) => !one.continues));
-  assert.doesNotMatch(await printed('accesses'), /does not end the access/);
+  assert.doesNotMatch(await printed('accesses'), /Not every hospital has ended/);
+  await net.start('h2');
 
   await prescribe('Lithium');
-  await assert.rejects(medicinesRead('kim', accepted.case), /no longer works/);
   await assert.rejects(medicinesRead('dr-garcia', opened.case), /no longer works/);
   await assert.rejects(emergency('dr-garcia', ...byFinger), /scan_kind/);
   await assert.rejects(emergency('dr-garcia', 'open', '--card', net.path('pat-b.card'), '--reason', '1'), /card_cancelled/);
@@ -141,8 +144,8 @@ async function theReviewOffersTheHospital({ clinician, owner }) {
 }
 
 async function theAppEndsTheAccess({ clinician, owner, id }) {
+  await net.daemon('h2').stop();
   await owner.press('Report it');
-  await owner.page.getByRole('dialog').getByText(owner.reads('This access is still open')).waitFor();
   await owner.fill('What was wrong?', 'I was awake.');
   await look(owner, 'report');
   await owner.press('Send to the hospital');
@@ -155,16 +158,15 @@ async function theAppEndsTheAccess({ clinician, owner, id }) {
   assert.deepEqual(locks, ['card']);
   assert.notEqual(code, readFileSync(net.path(`${patient}.card`), 'utf8'));
   await owner.page.locator('.paper-card').getByText(code).waitFor();
-  await owner.seesNoMore('This access is still open');
+  await owner.seesNoMore('This access may still be open');
   await look(owner, 'ended');
 
   await clinician.go('emergency', id);
-  await clinician.link('Open the records again').waitFor();
+  // The agent may meet the bar or the new card first.
+  await clinician.sees(/has reported an emergency access|no longer works|异议|失效/);
   await clinician.seesNoMore('Penicillin');
   assert.doesNotMatch(await clinician.page.locator('main').innerText(), /No records are listed|没有列出/);
   await look(clinician, 'chart-ended');
-  await clinician.follow('Open the records again');
-  await clinician.button("Scan the patient's card").waitFor();
 }
 
 async function inTheApps() {

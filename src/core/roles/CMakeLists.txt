@@ -151,7 +151,8 @@ caduceus_test(roles
           patient/records/lost_records_test.cpp patient/records/record_queue_test.cpp patient/session/own_standings_test.cpp
           hospital/consent/hospital_sharing_test.cpp hospital/hospital_test.cpp patient/audit/patient_access_list_test.cpp
           patient/emergency/patient_index_test.cpp patient/replication_test.cpp patient/consent/consents_test.cpp
-          patient/patient_letters_test.cpp patient/audit/patient_news_test.cpp patient/emergency/patient_matching_test.cpp
+          patient/patient_letters_test.cpp patient/audit/patient_news_test.cpp
+          patient/audit/patient_bars_test.cpp patient/emergency/patient_matching_test.cpp
           patient/audit/emergency_scan_test.cpp patient/records/earlier_logs_test.cpp
           hospital/patients/retired_names_test.cpp catalogue_request_test.cpp doctor/records/vectors_catalogue_test.cpp
           hospital/members/professions_test.cpp

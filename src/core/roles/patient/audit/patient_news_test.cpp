@@ -56,6 +56,21 @@ TEST_F(NewsTest, an_emergency_is_what_one_doctor_did_within_a_day) {
   EXPECT_FALSE(groups[2].main_request());
 }
 
+TEST_F(NewsTest, an_unlock_after_a_new_keyslot_begins_another_emergency) {
+  std::vector all{at_hour(1, EmergencyKind::open), at_hour(3, EmergencyKind::read), at_hour(4, EmergencyKind::open)};
+  EXPECT_EQ(emergency_groups(view(), all).size(), 1U);
+  make_keyslot(2, true);
+  const auto groups = emergency_groups(view(), all);
+  ASSERT_EQ(groups.size(), 2U);
+  EXPECT_EQ(groups[1].main_request(), all[2].htxu);
+
+  make_keyslot(5, true);
+  all[0].lock = all[2].lock = card;
+  EXPECT_EQ(emergency_groups(view(), all).size(), 1U);
+  ++all[2].lock.number;
+  EXPECT_EQ(emergency_groups(view(), all).size(), 2U) << "another card shows an earlier change of keyslot";
+}
+
 TEST_F(NewsTest, a_later_read_makes_an_emergency_unseen_again) {
   EmergencyGroup group{{at_hour(1, EmergencyKind::open)}};
   EXPECT_FALSE(group.is_seen(view()));
