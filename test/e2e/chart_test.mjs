@@ -66,7 +66,7 @@ async function showsTheGapByFhir() {
     const token = await agent.token('the ward', 'read');
     const { id } = (await agent.must(200, 'Patient', { token })).body.entry[0].resource;
     for (const path of [`Patient/${id}/$summary`, `Patient/${id}/$everything`, `AllergyIntolerance?patient=${id}`])
-      assert.match((await agent.must(200, path, { token })).text, /has not listed its records/, path);
+      assert.match((await agent.must(200, path, { token })).text, /its urgent records are missing|Only the urgent records of/, path);
   } finally {
     await agent.stop();
   }

@@ -62,7 +62,7 @@ async function opens(when, patient, hasFirst, by = doctors) {
   const { status, err } = await net.attemptOf(by.at(-1), 'doctor', 'emergency', 'read', ...search);
   assert.notEqual(status, 0);
   assert.match(err, /no entry has the keyword penicillin\. Only titles and keywords/);
-  assert.equal(/may be missing\. h1 has not listed its records/.test(err), !hasFirst, err);
+  assert.equal(/Records may be missing\. (h1 has not answered|Only the urgent records of h1 are here)/.test(err), !hasFirst, err);
   console.log(`${when}: ${seconds.join(', ')} s`);
   return opened;
 }

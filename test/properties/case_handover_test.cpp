@@ -1,6 +1,7 @@
 // Follows a hand-over from the doctor who unlocked the index, through the colleague, to a read at the storing hospital.
 #include "core/roles/doctor/records/case_handover.h"
 
+#include "core/roles/doctor/records/case_excerpts.h"
 #include "core/roles/doctor/records/case_records.h"
 #include "core/roles/doctor/records/catalogue_refresh.h"
 #include "core/roles/doctor/records/doctor_grants.h"
@@ -35,10 +36,17 @@ struct CaseHandoverTest : testing::Test, HospitalTables {
     linked.token = list_token(hospital_side.factors(), slot);
     original.entries.items.push_back({{}, {1}, ward, {1, 1}, SecretKey(rng.bytes<32>())});
     agent::add_emergency(sending, original);
+    agent::CaseKeys keys{slot};
+    keys.awaited.items.push_back({ward, {5}, SecretKey(rng.bytes<32>())});
+    sending.put(agent::case_keys, agent::right_id_of(original), keys);
   }
   Letter send() {
     EXPECT_TRUE(hand_over(sending, sender, original, to, now, rng));
     return must(open_letter(own, doctor_letters(sending).back().second.envelope));
+  }
+  Letter send_keys() {
+    send();
+    return must(open_letter(own, doctor_letters(sending).front().second.envelope));
   }
   EmergencyCase accept() {
     EXPECT_TRUE(take_handover(receiving, colleague, from, send(), now));
@@ -106,6 +114,40 @@ TEST_F(CaseHandoverTest, EveryHospitalIsNamedAndNoTokenOfTheIndexIsPassed) {
   EXPECT_TRUE(sweep_handovers(receiving, now).empty()) << "a repeated message is not offered again";
   expire_cases(receiving, original.until() + 1);
   EXPECT_TRUE(open_cases(receiving).empty());
+}
+
+TEST_F(CaseHandoverTest, AColleagueOpensTheExcerptWithoutItsToken) {
+  ASSERT_TRUE(take_handed_keys(receiving, colleague, from, send_keys(), now));
+  const EmergencyCase opened = accept();
+  const ExcerptKeys keys = excerpt_keys(original.linked()[0].token);
+  const agent::Right right = receiving.get(agent::reader_rights, agent::key_of(opened, storing)).value();
+  EXPECT_TRUE(is_proved_by(must(agent::ask_excerpt(receiving, colleague, right, ward, now, rng)).right, keys.token));
+
+  Excerpt excerpt;
+  excerpt.left_out = 3;
+  ExcerptChange change = seal_excerpt({opened.patient, storing, slot}, keys, 1, excerpt, rng).change;
+  sign_change(ppub, hospital.signing, change, rng);
+  const auto reply = agent::open_reply(receiving, ppub, right, std::array{hospital.signing.verification_key()}, {change, now});
+  EXPECT_EQ(reply.value().content.value().left_out, 3U);
+
+  const agent::CaseKeys kept = receiving.get(agent::case_keys, right.key.id).value();
+  const SecretBytes stored = encode_secret(kept);
+  EXPECT_TRUE(std::ranges::search(stored.expose(), keys.token.expose()).empty());
+  ASSERT_EQ(kept.awaited.items.size(), 1U);
+  EXPECT_EQ(kept.awaited.items[0].id, ByteArray<16>{5});
+  EXPECT_FALSE(kept.awaited.items[0].key);
+}
+
+TEST_F(CaseHandoverTest, TheKeysOfExcerptsMayComeLateButOnlyFromTheSender) {
+  const Letter letter = send_keys();
+  const EmergencyCase opened = accept();
+  EXPECT_FALSE(agent::excerpt_keys_of(receiving, opened, storing));
+  const Letter forwarded = must(open_letter(own, write_letter(ppub, doctor.signing, to, letter.content, now, rng)));
+  EXPECT_TRUE(take_handed_keys(receiving, colleague, to, forwarded, now));
+  EXPECT_FALSE(agent::excerpt_keys_of(receiving, opened, storing));
+  EXPECT_EQ(take_handed_keys(receiving, colleague, from, letter, original.until()), reject(Reject::emergency_expired));
+  EXPECT_TRUE(take_handed_keys(receiving, colleague, from, letter, now));
+  EXPECT_TRUE(agent::excerpt_keys_of(receiving, opened, storing));
 }
 
 TEST_F(CaseHandoverTest, TheSenderGetsAReceiptThatOnlyTheColleagueCanSign) {

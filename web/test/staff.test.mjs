@@ -108,9 +108,10 @@ test("an emergency's records are found by their keywords", () => {
   const entries = [
     entry("1.1", "2026-03-14 Check-up", "Penicillin G", "Asthma"),
     entry("1.2", "2026-03-05 Discharge letter"),
-    entry("1.3", "asthma, eczema", "asthma", "eczema"), // as release 0.1.0 wrote them
+    entry("1.3", "A record without a title (problems)", "problems"), // Only the index names it.
   ];
   assert.deepEqual(keywordsOf(entries[0]), ["Penicillin G", "Asthma"]);
+  assert.deepEqual(keywordsOf(entries[2]), []);
   assert.deepEqual(
     found(entries, " PENI ").map((one) => one.place),
     ["1.1"],

@@ -164,5 +164,6 @@ caduceus_test(roles
           hospital/consent/health_links_test.cpp emergency/lookup_test.cpp emergency/index_entries_test.cpp
           consent_request_test.cpp emergency/scan_codes_test.cpp
           doctor/records/doctor_restore_test.cpp doctor/records/record_catalogue_test.cpp doctor/session/doctor_tables_test.cpp
+          doctor/records/case_excerpts_test.cpp
           patient/session/patient_tables_test.cpp
   USES hospital_roles doctor_roles patient_roles attacks nlohmann_json::nlohmann_json)

@@ -17,10 +17,10 @@ import { RecordTitle } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
 import { Missing, nameOf, ReadingProgress, read, useReading } from "./reading.tsx";
 
-// Returns what an entry of her emergency index says beside its title. An old one has no title of its own, but keywords
-// alone, and no date.
+// Returns the hospital's keywords of a record, after its title. A record that only the index names has no date, and its
+// title has its topics.
 export function keywordsOf(entry: CaseEntryRow): string[] {
-  return entry.date ? entry.keywords.slice(1) : entry.keywords;
+  return entry.date ? entry.keywords.slice(1) : [];
 }
 
 // Returns the entries with a word, the newest first.
@@ -85,7 +85,7 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const forSummary = entries.filter((one) => one.for_summary).map(nameOf);
   const unread = isBusy ? 0 : forSummary.length + of.unlisted;
   // What the index says of a record that a hospital does not give may save a life, too.
-  const keywords = new Map(of.entries.map((entry) => [nameOf(entry), keywordsOf(entry).join("; ")]));
+  const keywords = new Map(of.entries.map((entry) => [nameOf(entry), entry.date ? keywordsOf(entry).join("; ") : entry.title]));
   const askedAt = askedAgain.get(of.case);
   const isAccess = path[0] === "access";
   const opened = path[0] === "record" && !isBusy && entries.map(nameOf).find((one) => one === path[1]);
@@ -109,7 +109,9 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   const hasFailed = troubles.length > 0 || unread > 0 || !!reading?.missing.length || of.hospitals.some((one) => one.state !== "answered");
   const lacksLists = answered < of.hospitals.length;
   const whyEmpty = lacksLists ? "none_listed_yet" : "no_records_listed";
-  const hasEnded = chart?.sources.alert?.action === "unlock_again"; // The alert says why the chart is empty.
+  // The alert then says why the chart is empty.
+  const hasEnded =
+    chart?.sources.alert?.action === "unlock_again" || chart?.sources.hospitals.some((one) => one.reason === "emergency_barred");
   const news = (
     <>
       <ReadingProgress of={of.case} text={say("asking_hospitals")} />
@@ -227,7 +229,7 @@ function Records({ of: unread, hasSome, isBusy, onRead }: RecordsInput) {
           <li key={nameOf(entry)}>
             <Tick
               label={<RecordTitle text={entry.title} />}
-              hint={[hospitalName(entry.hospital), ...(entry.is_newer ? [say("newer_than_index")] : []), ...(entry.date ? keywordsOf(entry) : [])].join(
+              hint={[hospitalName(entry.hospital), ...(entry.is_newer ? [say("newer_than_index")] : []), ...keywordsOf(entry)].join(
                 " · ",
               )}
               isTicked={chosen.includes(nameOf(entry))}

@@ -55,7 +55,7 @@ class ExcerptTaker {
   [[nodiscard]] bool is_news() const { return right_.listing.as_of < known_.as_of; }
 
   [[nodiscard]] bool may_name(const Row& row) const {
-    if (row.state == ItemState::erased || std::ranges::any_of(row.covers.items, &Cover::is_hidden)) return false;
+    if (row.state == ItemState::erased || (!is_news() && std::ranges::any_of(row.covers.items, &Cover::is_hidden))) return false;
     const Cover* const cover = row.find(right_.key.id);
     if (cover != nullptr && cover->standing == Standing::gone && !given_.contains(row.key.place)) return false;
     return is_news() || !right_.listing.was_complete || (cover != nullptr && cover->standing == Standing::listed);
@@ -64,9 +64,9 @@ class ExcerptTaker {
   void take(const CatalogueItem& item) {
     const RightKey& key = right_.key;
     const Row row = row_at(step_, key, item.place, now_);
-    if (!item.terms || item.is_hidden || item.is_damaged || !may_name(row)) return;
+    if (!item.terms || item.is_damaged || !may_name(row)) return;
     const TransactionHash htxm = hash_of(*item.terms);
-    if (item.state == ItemState::current) {
+    if (item.state == ItemState::current && !item.is_hidden) {
       const auto found = records_.find(htxm);
       if (found == records_.end() || record_hash(found->second->head.salt, found->second->emr.value) != item.terms->record) {
         ++known_.left_out;
