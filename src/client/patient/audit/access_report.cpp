@@ -64,9 +64,12 @@ std::string accessed_in_words(Language language, const roles::WriteSet& step, co
   std::vector<std::string> all;
   for (std::size_t i = 0; i < titles.size(); ++i) {
     // A number under earlier keys means nothing under the new ones.
-    if (access.records[i].place.batch == 0) continue;
     const std::string title = one_line(titles[i]);
-    all.push_back(to_string(access.records[i]) + (title.empty() ? "" : " (" + title + ")"));
+    if (access.records[i].place.batch != 0) {
+      all.push_back(to_string(access.records[i]) + (title.empty() ? "" : " (" + title + ")"));
+    } else if (!title.empty()) {
+      all.push_back(title);
+    }
   }
   if (const std::size_t lacking = titles.size() - all.size())
     all.push_back(say(language, "records that are not on this device ({0})"_t, {std::to_string(lacking)}));
@@ -256,8 +259,16 @@ void omit_unreleased(const WriteSet& step, pat::Access& access, bool is_parents)
   if (!is_emergency && !is_parents) return;
   const bool has_all = pat::cursor_at(step, access.hospital).complete >= access.time && !pat::is_partly_loaded(step, access.hospital);
   if ((!has_all || access.concern != pat::AccessConcern::none) && !(is_emergency && is_parents)) return;
-  const auto is_unknown = [&](const pat::RecordName& name) { return !pat::record_at(step, name); };
-  if (!std::ranges::all_of(access.records, is_unknown)) std::erase_if(access.records, is_unknown);
+  std::vector<pat::RecordName> known;
+  std::vector<TransactionHash> earlier;
+  for (std::size_t i = 0; i < access.records.size(); ++i) {
+    if (!pat::title_of_read(step, access, i)) continue;
+    known.push_back(access.records[i]);
+    if (!access.earlier_records.empty()) earlier.push_back(access.earlier_records[i]);
+  }
+  if (known.empty()) return;
+  access.records = std::move(known);
+  access.earlier_records = std::move(earlier);
 }
 
 void leave_out_numbers(Language language, const WriteSet& step, const pat::Access& access, PatientAccessRow& row) {
@@ -339,10 +350,8 @@ std::string access_in_words(Language language, const roles::WriteSet& step, cons
 
 std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Access& access) {
   std::vector<std::string> titles;
-  for (const pat::RecordName& name : access.records) {
-    const auto record = pat::record_at(step, name);
-    titles.push_back(record ? record->notice.title.value : "");
-  }
+  titles.reserve(access.records.size());
+  for (std::size_t i = 0; i < access.records.size(); ++i) titles.push_back(pat::title_of_read(step, access, i).value_or(""));
   return titles;
 }
 

@@ -1,5 +1,8 @@
 #include "client/patient/audit/access_report.h"
 
+#include "core/roles/patient/account/patient_succession.h"
+#include "core/roles/patient/shared_tables.h"
+#include "core/roles/records/record_origin.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -24,6 +27,38 @@ TEST_F(AccessWords, say_who_read_what_with_her_consent) {
   EXPECT_EQ(said(), "dr-lee.st-luke of st-luke read with your consent at st-mary, for treatment: st-mary:1.1 (visit 1)");
   EXPECT_EQ(said(Language::chinese), "st-luke 的 dr-lee.st-luke 经您授权查看了您在 st-mary 的病历，用途：treatment：st-mary:1.1 (visit 1)");
   EXPECT_EQ(titles_of(view(), accesses_of(view()).front()), std::vector<std::string>{"visit 1"});
+}
+
+// A hospital erases a withdrawn document with its title, and never sends it to another wallet.
+TEST_F(AccessWords, name_a_withdrawn_document_in_a_wallet_that_never_had_it) {
+  visit();
+  RecordNotice upload = notice({1, 2});
+  upload.terms.doctor = service_signer(RecordOrigin::patient, {});
+  ASSERT_EQ(take(upload), true);
+  ASSERT_EQ(take(log(emergency_request(EmergencyKind::read, {7}))), true);
+  const ErasureReceipt receipt = sign_erasure(world.ppub, world.hospital.signing, hash_of(upload.terms), Sharing::now, "", world.rng);
+  ASSERT_TRUE(step([&](WriteSet& one) { return take_erasure(one, world.ppub, hospital.key, receipt); }));
+  const std::vector<std::string> titles{"visit 2"};
+
+  ASSERT_NE(shared_table(withdrawn_documents.id), nullptr);
+  WriteSet other_device(tables);
+  other_device.erase(held_records, {hospital_id, upload.place});
+  EXPECT_EQ(titles_of(other_device, accesses_of(other_device).at(0)), titles);
+
+  const auto replace_keys = [&](WriteSet& successor, const WriteSet& old) {
+    carry_over(successor, old, self.identity(), std::array{as_earlier(old, accesses_of(old).at(0), doctor.relay, true)});
+  };
+  const MemoryTables empty;
+  WriteSet second(empty), third(empty);
+  replace_keys(second, view());
+  EXPECT_EQ(titles_of(second, accesses_of(second).at(0)), titles);
+  replace_keys(third, second);
+  const std::string words = access_in_words(Language::english, third, accesses_of(third).at(0), {true, doctor.relay});
+  EXPECT_TRUE(words.ends_with("): visit 2")) << words;
+
+  Access under_new_keys;
+  under_new_keys.records = {{hospital_id, upload.place}};
+  EXPECT_EQ(titles_of(second, under_new_keys), std::vector<std::string>{""}) << "its old number names another record now";
 }
 
 TEST_F(AccessWords, count_records_without_a_number) {

@@ -9,6 +9,7 @@
 #include "core/roles/patient/emergency/patient_locks.h"
 #include "core/roles/patient/records/patient_error_reports.h"
 #include "core/roles/patient/records/patient_history.h"
+#include "core/roles/records/record_origin.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -43,6 +44,18 @@ void carry_disputes(WriteSet& step, const WriteSet& old) {
     dispute.is_told = dispute.reply.has_value();  // sending it again tells the hospital where to answer
     step.put(disputes, htxu, dispute);
     step.put(disputes_by_hash, dispute.hash(), htxu);
+  }
+}
+
+// No hospital sends these again. Their old numbers would name other records now.
+void carry_withdrawn_documents(WriteSet& step, const WriteSet& old) {
+  old.for_each_under(withdrawn_documents, {}, [&](const TransactionHash& htxm, const WithdrawnDocument& document) {
+    step.put(withdrawn_documents, htxm, WithdrawnDocument{{}, document.title});
+  });
+  // Releases up to 0.4.0 kept only the record.
+  for (const HeldRecord& record : records_of(old)) {
+    if (record.erased && origin_of(record.notice.terms.doctor) == RecordOrigin::patient)
+      step.put(withdrawn_documents, record.htxm(), WithdrawnDocument{{}, record.notice.title});
   }
 }
 
@@ -84,6 +97,7 @@ void carry_over(WriteSet& step, const WriteSet& old, const Identity& before, std
   old.for_each_under(doctor_bars, {}, [&](const auto& /*doctor*/, const Bar& bar) { keep_later_bar(step, bar); });
   carry_rows(step, old, held_excerpt_reads);
   carry_orphaned_records(step, old);
+  carry_withdrawn_documents(step, old);
   carry_rows(step, old, held_exclusions);
   carry_rows(step, old, own_choices);
   carry_rows(step, old, own_error_reports);

@@ -30,10 +30,8 @@ void name_unknown_records(EarlierAccess& known, const EarlierAccess& logged) {
 
 EarlierAccess as_earlier(const WriteSet& old, const Access& access, const Identity& employer, bool is_signed) {
   EarlierAccess earlier{access, {}, {access.purpose}, employer, is_signed};
-  for (const RecordName& name : access.records) {
-    const auto record = record_at(old, name);
-    earlier.records.items.emplace_back(name.hospital, record ? record->htxm() : TransactionHash{});
-  }
+  for (std::size_t i = 0; i < access.records.size(); ++i)
+    earlier.records.items.emplace_back(access.records[i].hospital, htxm_of_read(old, access, i));
   return earlier;
 }
 
@@ -51,6 +49,7 @@ std::vector<EarlierAccess> earlier_accesses_of(const WriteSet& step) {
     one.access.is_disputed = one.access.htxu && step.get(disputes, *one.access.htxu);
     for (const auto& [hospital, htxm] : one.records.items) {
       one.access.records.push_back(step.get(records_by_hash, htxm).value_or(RecordName{hospital, {0, 0}}));
+      one.access.earlier_records.push_back(htxm);
     }
   }
   return all;

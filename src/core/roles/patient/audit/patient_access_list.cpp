@@ -162,6 +162,23 @@ std::vector<ReportedAccess> unlogged_reports(const WriteSet& step) {
   return all;
 }
 
+std::optional<std::string> title_of_read(const WriteSet& step, const Access& access, std::size_t index) {
+  if (const auto record = record_at(step, access.records.at(index))) return record->notice.title.value;
+  const auto document = step.get(withdrawn_documents, htxm_of_read(step, access, index));
+  return document ? std::optional(document->title.value) : std::nullopt;
+}
+
+TransactionHash htxm_of_read(const WriteSet& step, const Access& access, std::size_t index) {
+  const RecordName& name = access.records.at(index);
+  if (const auto record = record_at(step, name)) return record->htxm();
+  if (!access.earlier_records.empty()) return access.earlier_records.at(index);
+  TransactionHash found{};
+  step.for_each_under(withdrawn_documents, {}, [&](const TransactionHash& htxm, const WithdrawnDocument& document) {
+    if (document.name == name) found = htxm;
+  });
+  return found;
+}
+
 std::vector<Access> accesses_of(const WriteSet& step) {
   std::multimap<Time, Access> by_time;
   const auto add = [&](Access one) { return by_time.emplace(one.time, std::move(one)); };

@@ -60,11 +60,17 @@ struct Access {
   threshold::LockName lock{};  // that an opening tried
   bool is_lookup = false;  // an opening that only asked who the patient is
   std::optional<Identity> excerpt_of{};  // the hospital whose urgent records were read, at the holder `hospital`
+  std::vector<TransactionHash> earlier_records{};  // under earlier keys, the htxM of each of `records`; zeros if unknown
 
   // Says whether the reader saw only a grant's catalogue.
   [[nodiscard]] bool is_listing() const { return grant && records.empty(); }
   [[nodiscard]] bool is_by_author() const { return !grant && !emergency; }
 };
+
+// Returns the title of one of an access's records, if the wallet has that record or knows it as a withdrawn document.
+[[nodiscard]] std::optional<std::string> title_of_read(const WriteSet& step, const Access& access, std::size_t index);
+// Returns its htxM, or zeros if the wallet does not know that.
+[[nodiscard]] TransactionHash htxm_of_read(const WriteSet& step, const Access& access, std::size_t index);
 
 // Lists them from the oldest on.
 [[nodiscard]] std::vector<Access> accesses_of(const WriteSet& step);

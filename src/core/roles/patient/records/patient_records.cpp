@@ -106,6 +106,7 @@ Checked<void> take_erasure(WriteSet& step, const G1& ppub, const VerificationKey
   if (origin_of(record.notice.terms.doctor) == RecordOrigin::patient) {
     step.erase(record_bytes, receipt.htxm);
     step.erase(document_copies, receipt.htxm);
+    step.put(withdrawn_documents, receipt.htxm, WithdrawnDocument{*name, record.notice.title});
   }
   step.put(held_records, *name, record);
   return {};

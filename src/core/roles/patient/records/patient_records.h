@@ -54,6 +54,16 @@ inline constexpr Table<std::pair<Identity, TransactionHash>, ErasureReceipt> ear
 // H(Keyslot), counted from 0: all whose tokens stood in her index.
 inline constexpr Table<std::uint32_t, Bytes32> token_slots{patient_table::token_slots};
 
+// An upload that the patient has withdrawn. Its hospital has erased the title, too, so a new device or a wallet with new keys needs this to
+// say which document a doctor had read before.
+struct WithdrawnDocument {
+  std::optional<RecordName> name;  // none under later keys
+  Text<0, 256> title;
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.title); }
+};
+inline constexpr Table<TransactionHash, WithdrawnDocument> withdrawn_documents{patient_table::withdrawn_documents};  // by htxM
+
 // Takes a hospital's word of a record, whose letter was verified. True: the record is new. Told again, nothing changes. Errors:
 // Reject::letter_parties (the record of a hospital that this one has not taken over), visit_unknown, record_place (outside its batch, another n than before, or another record
 // at this place), record_hash (of the bytes that came with it).

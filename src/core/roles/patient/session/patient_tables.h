@@ -38,6 +38,7 @@
   X(194, email_choices, local, shared)                                                        \
   /* Accesses and consents under earlier keys, and error reports. */                          \
   X(160, earlier_accesses, backed_up, shared)                                                 \
+  X(94, withdrawn_documents, backed_up, shared)                                               \
   X(246, earlier_consents, backed_up, shared)                                                 \
   X(214, own_error_reports, backed_up, shared)                                                \
   X(215, error_report_outcomes, backed_up, shared)                                            \
