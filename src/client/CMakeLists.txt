@@ -115,7 +115,9 @@ caduceus_library(doctor_client
 caduceus_library(hospital_client
   HEADERS hospital/status/backup_disks.h hospital/status/journal_note.h hospital/session/journal_place.h hospital/session/desk.h
           hospital/audit/audit_progress.h hospital/session/hospital_blobs.h hospital/session/hospital_folder.h
-          hospital/people/hospital_directory.h hospital/status/feed_counts.h hospital/session/own_node.h hospital/audit/audit_lists.h
+          hospital/people/hospital_directory.h hospital/status/feed_counts.h
+          hospital/status/excerpt_status.h hospital/succession/excerpt_transfer.h
+          hospital/session/own_node.h hospital/audit/audit_lists.h
           hospital/audit/csv.h hospital/people/invitation_lists.h hospital/people/representatives.h hospital/desk_operations.h
           hospital/session/paged_search.h hospital/session/staff_log_queue.h hospital/session/staff_logging.h hospital/audit/log_lines.h
           hospital/session/staff_accounts.h hospital/status/pilot_limits.h hospital/status/portal_note.h hospital/status/tls_note.h
@@ -129,7 +131,9 @@ caduceus_library(hospital_client
           hospital/succession/hospital_closing.cpp hospital/people/hospital_directory.cpp hospital/people/privacy_commands.cpp
           hospital/audit/audit_lists.cpp hospital/audit/csv.cpp hospital/audit/emergency_review.cpp hospital/audit/access_log_search.cpp
           hospital/people/invitation_lists.cpp hospital/people/representatives.cpp hospital/people/standing_commands.cpp
-          hospital/records/error_work_list.cpp hospital/status/feed_counts.cpp hospital/audit/hospital_disputes.cpp
+          hospital/records/error_work_list.cpp hospital/status/feed_counts.cpp
+          hospital/status/excerpt_status.cpp hospital/succession/excerpt_transfer.cpp
+          hospital/audit/hospital_disputes.cpp
           hospital/people/hospital_doctors.cpp hospital/session/hospital_folder.cpp hospital/people/hospital_invite.cpp
           hospital/people/admission_commands.cpp
           hospital/session/staff_log_queue.cpp hospital/session/staff_logging.cpp hospital/audit/staff_log_search.cpp
@@ -177,6 +181,7 @@ caduceus_test(client
           hospital/audit/csv_test.cpp hospital/session/staff_accounts_test.cpp operation/results_report_test.cpp
           operation/message_codes_test.cpp
           operation/chart_report_test.cpp
+          hospital/status/excerpt_status_test.cpp
           hospital/status/hospital_status_test.cpp hospital/people/kept_licences_test.cpp hospital/session/record_search_test.cpp
           network/receipt_file_test.cpp network/silent_hosts_test.cpp operation/report_test.cpp patient/audit/access_report_test.cpp
           patient/records/own_records_test.cpp patient/sharing/patient_grants_test.cpp patient/consent/sharing_offers_test.cpp

@@ -172,9 +172,10 @@ caduceus_library(records
           hospital/audit/disputes.h hospital/audit/record_admin.h
           hospital/consent/catalogues.h hospital/consent/consents.h hospital/consent/health_links.h hospital/consent/protocol_3_answers.h
           hospital/consent/record_access.h hospital/consent/record_answers.h
-          hospital/emergency/excerpt_copies.h hospital/emergency/excerpt_source.h
           hospital/emergency/excerpt_comparison.h hospital/emergency/excerpt_updates.h hospital/emergency/excerpt_writer.h
           hospital/emergency/lost_excerpts.h
+          hospital/emergency/excerpt_copies.h hospital/emergency/excerpt_source.h hospital/emergency/excerpt_answers.h
+          hospital/restore/excerpt_succession.h
           hospital/emergency/keyslot_changes.h hospital/emergency/lookups.h hospital/emergency/record_backings.h
           hospital/emergency/record_vault.h
           hospital/lifecycle/migrations.h hospital/lifecycle/orders.h hospital/lifecycle/readmissions.h hospital/lifecycle/standings.h
@@ -199,6 +200,8 @@ caduceus_library(records
           hospital/consent/protocol_3_answers.cpp hospital/consent/record_access.cpp hospital/consent/record_answers.cpp
           hospital/emergency/excerpt_comparison.cpp hospital/emergency/excerpt_updates.cpp hospital/emergency/excerpt_writer.cpp
           hospital/emergency/lost_excerpts.cpp
+          hospital/emergency/excerpt_copies.cpp hospital/emergency/excerpt_source.cpp hospital/emergency/excerpt_answers.cpp
+          hospital/restore/excerpt_succession.cpp
           hospital/emergency/keyslot_changes.cpp hospital/emergency/lookups.cpp hospital/emergency/record_backings.cpp
           hospital/emergency/record_vault.cpp
           hospital/lifecycle/migrations.cpp hospital/lifecycle/orders.cpp hospital/lifecycle/readmissions.cpp hospital/lifecycle/standings.cpp
@@ -216,6 +219,7 @@ caduceus_test(records CHEAP_ARGON2
           hospital/state/callers_test.cpp hospital/records/choices_test.cpp hospital/state/endings_test.cpp hospital/records/renewals_test.cpp
           hospital/lifecycle/migrations_test.cpp hospital/restore/mirrored_files_test.cpp
           hospital/records/record_publisher_test.cpp hospital/record_server_test.cpp hospital/records/blob_repair_test.cpp hospital/state/record_store_test.cpp hospital/records/record_streams_test.cpp
+          hospital/emergency/excerpt_answers_test.cpp hospital/emergency/excerpt_copies_test.cpp hospital/restore/excerpt_succession_test.cpp
           hospital/emergency/lookups_test.cpp hospital/records/pages_test.cpp hospital/records/long_value_mover_test.cpp hospital/state/blob_guard_test.cpp
           hospital/emergency/record_vault_test.cpp hospital/emergency/keyslot_changes_test.cpp hospital/patients/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp
   USES records hospital consortium faulty_disk loopback doctor_roles threshold_world)

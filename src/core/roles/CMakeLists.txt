@@ -25,7 +25,8 @@ caduceus_library(hospital_roles
           hospital/state/due_excerpts.h hospital/state/lost_periods.h hospital/emergency/excerpt_selection.h hospital/emergency/own_excerpts.h
           hospital/state/known_rights.h hospital/state/name_changes.h hospital/state/patient_rows.h hospital/state/plain_handlers.h
           hospital/state/tables.h hospital/state/bars.h
-          hospital/state/excerpt_list.h
+          hospital/state/excerpt_list.h hospital/state/inherited_excerpt_rows.h hospital/emergency/excerpt_reads.h
+          hospital/restore/inherited_excerpts.h
           hospital/mail/notices.h hospital/mail/notification_addresses.h hospital/mail/notifications.h
           hospital/members/directories.h hospital/members/hospital_enrolment.h hospital/members/hospital_shares.h
           hospital/members/professions.h
@@ -55,7 +56,7 @@ caduceus_library(hospital_roles
           hospital/restore/endings_journal.h hospital/restore/handed_patients.h hospital/restore/later_endings.h hospital/restore/progress.h
           hospital/restore/repeated_erasures.h
   SOURCES hospital/state/bars.cpp hospital/state/endings.cpp hospital/state/name_changes.cpp hospital/state/patient_rows.cpp
-          hospital/state/excerpt_list.cpp
+          hospital/state/excerpt_list.cpp hospital/emergency/excerpt_reads.cpp hospital/restore/inherited_excerpts.cpp
           hospital/mail/notices.cpp hospital/mail/notification_addresses.cpp hospital/mail/notifications.cpp
           hospital/members/directories.cpp hospital/members/hospital_enrolment.cpp hospital/members/hospital_shares.cpp
           hospital/members/professions.cpp
@@ -135,7 +136,8 @@ caduceus_library(patient_roles
   USES roles)
 
 caduceus_test(roles
-  SOURCES access_log_test.cpp letter_test.cpp mailbox_test.cpp outbox_test.cpp doctor/records/repeated_letters_test.cpp
+  SOURCES excerpt_holders_test.cpp hospital/state/excerpt_list_test.cpp
+          access_log_test.cpp letter_test.cpp mailbox_test.cpp outbox_test.cpp doctor/records/repeated_letters_test.cpp
           sealed_backup_test.cpp storage/tables_test.cpp doctor/records/doctor_cases_test.cpp doctor/records/doctor_deliveries_test.cpp
           doctor/session/doctor_test.cpp hospital/emergency/hospital_backing_test.cpp hospital/records/hospital_deliveries_test.cpp
           people/endpoints_test.cpp messages/envelopes_test.cpp hospital/members/directories_test.cpp hospital/patients/desk_codes_test.cpp

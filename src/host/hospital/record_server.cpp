@@ -29,10 +29,11 @@ consteval std::size_t place_of_service(std::tuple<Services&...>* /*all*/) {
 }  // namespace
 
 auto RecordServer::services() {
-  return std::tie(keys_, excerpt_source_, letters_, notifications_, directories_, front_, renewals_, endpoints_, streams_, deliveries_,
-                  history_, pages_, erasures_, submissions_, intake_, visits_, front_desk_, new_keys_, successors_, backups_, admin_,
-                  disputes_, answers_, earlier_readers_, catalogues_, consents_, links_, backings_, slots_, comparisons_, calls_, lookups_,
-                  readmissions_, standings_, orders_, progress_, files_, checkpoints_, handovers_);
+  return std::tie(keys_, excerpt_source_, excerpt_writer_, excerpt_answers_, excerpt_succession_, letters_, notifications_, directories_,
+                  front_, renewals_, endpoints_, streams_, deliveries_, history_, pages_, erasures_, submissions_, intake_, visits_,
+                  front_desk_, new_keys_, successors_, backups_, admin_, disputes_, answers_, earlier_readers_, catalogues_, consents_,
+                  links_, backings_, slots_, comparisons_, calls_, lookups_, readmissions_, standings_, orders_, progress_, files_,
+                  checkpoints_, handovers_);
 }
 
 template <class Request>
@@ -133,6 +134,7 @@ void RecordServer::start(Transport& transport) {
   links_.start();
   excerpt_copies_.start();
   excerpt_writer_.start();
+  excerpt_succession_.start();
   slots_.watch();
   calls_.watch();
   mover_.start();

@@ -9,6 +9,7 @@
 #include "host/hospital/consent/health_links.h"
 #include "host/hospital/consent/protocol_3_answers.h"
 #include "host/hospital/consent/record_answers.h"
+#include "host/hospital/emergency/excerpt_answers.h"
 #include "host/hospital/emergency/excerpt_source.h"
 #include "host/hospital/emergency/excerpt_writer.h"
 #include "host/hospital/emergency/keyslot_changes.h"
@@ -40,6 +41,7 @@
 #include "host/hospital/records/renewals.h"
 #include "host/hospital/request_gate.h"
 #include "host/hospital/restore/checkpoints.h"
+#include "host/hospital/restore/excerpt_succession.h"
 #include "host/hospital/restore/file_mirror.h"
 #include "host/hospital/restore/handovers.h"
 #include "host/hospital/restore/progress_reporter.h"
@@ -176,6 +178,7 @@ class RecordServer final : public TransportEvents {
   RecordComparisons comparisons_{*context_, slots_, letters_};
   RecordCalls calls_{*context_};
   RecordLookups lookups_{*context_, letters_};
+  ExcerptAnswers excerpt_answers_{*context_, excerpt_copies_, excerpt_source_, letters_};
   RecordReadmissions readmissions_{*context_, endings_, visits_};
   RecordStandings standings_{*context_, endings_};
   RecordOrders orders_{*context_, endings_, visits_, letters_};
@@ -183,6 +186,7 @@ class RecordServer final : public TransportEvents {
   FileMirror files_;
   RecordCheckpoints checkpoints_;
   RecordHandovers handovers_{*context_, deliveries_, letters_};
+  ExcerptSuccession excerpt_succession_{*context_, endings_, deliveries_, excerpt_copies_, excerpt_source_};
   RequestGate gate_{*context_, keys_, endings_, progress_};
 };
 

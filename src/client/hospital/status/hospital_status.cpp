@@ -13,6 +13,7 @@
 #include "client/hospital/session/desk.h"
 #include "client/hospital/session/lost_periods.h"
 #include "client/hospital/session/record_search.h"
+#include "client/hospital/status/excerpt_status.h"
 #include "client/hospital/status/feed_counts.h"
 #include "client/hospital/status/journal_note.h"
 #include "client/hospital/status/pilot_limits.h"
@@ -202,9 +203,10 @@ struct HospitalStatus {
   std::optional<Message> licence_warning;  // the one among the warnings that says the same as ending_licences
   std::optional<std::vector<ContradictionRow>> contradictions;
   Omittable<TlsConnectionsRow> tls_connections;
+  Omittable<ExcerptFigures> excerpts;
   CADUCEUS_KEYS(HospitalStatus, identity, node, needs_resume, clock_jump, blobs, journal, last_backup, backup_free_bytes,
                 certificate_expires, next_licence, next_licence_expires, ending_licences, warnings, licence_warning, contradictions,
-                tls_connections);
+                tls_connections, excerpts);
 };
 
 // Adds who contradicted himself. In JSON it is null when that is unknown: the other figures are of use nevertheless.
@@ -259,6 +261,15 @@ void add_tls_connections(const Desk& desk, Reported<HospitalStatus>& report) {
   report.output.tls_connections = TlsConnectionsRow{counts->hybrid, counts->classical};
   report.say(desk.say("{0} of {1} TLS connections since the node started had no post-quantum key exchange."_t,
                       {std::to_string(counts->classical), std::to_string(counts->classical + counts->hybrid)}));
+}
+
+void add_excerpts(const Desk& desk, const roles::ExcerptStatus& excerpts, Reported<HospitalStatus>& report) {
+  const ExcerptFigures figures = excerpt_figures(excerpts);
+  report.output.excerpts = figures;
+  report.say(desk.say("excerpts of urgent records"_t), figures.own).say(desk.say("patients whose excerpts are due"_t), figures.due);
+  for (const ExcerptHolderRow& one : figures.holders)
+    report.say(desk.say("their copy at {0}"_t, {one.hospital}), desk.say(one.has_newest ? "copy\4up to date"_t : "copy\4behind"_t));
+  report.say(desk.say("excerpts held for other members"_t), figures.held).say(desk.say("bytes of those excerpts"_t), figures.held_bytes);
 }
 
 std::optional<Message> med_warning(const Desk& desk, const HospitalState& state) {
@@ -354,6 +365,8 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   for (std::string line; std::getline(failures, line);)
     warnings.push_back(Message(
         "Patients may not be getting notifications. Check this service and its settings, since the last attempt failed: {0}"_t, {line}));
+  const auto excerpts = desk.ask(roles::AskExcerptStatus{});
+  if (excerpts) std::ranges::move(excerpt_warnings(*excerpts, state.now), std::back_inserter(warnings));
   if (auto silent = feed_warnings(desk)) std::ranges::move(*silent, std::back_inserter(warnings));
   if (node.sup > Height(0)) std::ranges::move(pilot_warnings(desk, committees.newest().seats.size()), std::back_inserter(warnings));
 
@@ -373,6 +386,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   report.say(desk.say("records' bytes are in"_t), output.blobs);
   if (config.journal) report.say(desk.say("Journal"_t), config.journal->name());
   if (output.last_backup) report.say(desk.say("last backup"_t), output.last_backup);
+  if (excerpts) add_excerpts(desk, *excerpts, report);
   add_licence_ends(desk, state, report);
   add_tls_connections(desk, report);
   if (const auto kept = note_of_node(desk, pruning_note)) report.say(desk.say("Pruning is on: {0}"_t, {*kept}));

@@ -6,6 +6,7 @@
 #include "client/hospital/members/seat_changes.h"
 #include "client/hospital/session/desk.h"
 #include "client/hospital/session/lost_periods.h"
+#include "client/hospital/succession/excerpt_transfer.h"
 #include "client/hospital/succession/record_transfer.h"
 #include "client/network/successions.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
@@ -167,8 +168,10 @@ Result<Reported<HospitalClosure>> close_hospital(Desk& desk, const CloseInput& i
   TRY_VOID(wait_for_med(desk));
   TRY_VOID(handover.send_records(true));
   TRY_VOID(handover.tell_patients(Successions(committees).find(desk.self())->time));
+  TRY(std::vector<Message> warnings, transfer_excerpts(desk, successor));
   TRY_VOID(forget_all_numbers(desk));
   Reported report(HospitalClosure{successor.name.value, handover.records(), handover.patients()});
+  report.troubles = std::move(warnings);
   report.say(desk.say(
       "The hospital has left. {0} keeps its {1} records, and tells its {2} patients. Make a last backup, for the audit log, and then stop the node."_t,
       {successor.name.value, std::to_string(handover.records()), std::to_string(handover.patients())}));

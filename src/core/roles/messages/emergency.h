@@ -188,6 +188,25 @@ struct ExcerptRead {
 constexpr std::size_t most_excerpt_reads = 1024;
 using ExcerptReads = List<ExcerptRead, most_excerpt_reads>;  // the oldest first
 
+// Returns how far the hospital's excerpts have reached their holders, and what it holds for others.
+struct AskExcerptStatus {
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
+};
+
+struct HolderProgress {
+  Identity hospital{};
+  std::optional<Time> behind_since{};  // when it last had the newest change, or else the node's start; nothing if it has that now
+  static auto fields(auto& self, auto visit) { return visit(self.hospital, self.behind_since); }
+};
+
+struct ExcerptStatus {
+  std::uint64_t own = 0;
+  std::uint64_t due = 0;  // patients whose excerpts may have to change
+  std::uint64_t held = 0, held_bytes = 0;
+  List<HolderProgress, 2> holders{};
+  static auto fields(auto& self, auto visit) { return visit(self.own, self.due, self.held, self.held_bytes, self.holders); }
+};
+
 // Has the hospital submit these calls to MED until they are final. The last one names a keyslot that the hospital has.
 struct KeepCalls {
   static constexpr std::size_t most = 64;

@@ -174,6 +174,7 @@
   X(AskExcerptChanges,    ExcerptChanges,                 any_hospital,                  nothing,               15, consent, 14) \
   X(AskExcerpt,           ExcerptReply,                   any_doctor,                    nothing,               15, consent, 15) \
   X(AskExcerptReads,      ExcerptReads,                   any_patient | retiring_keys,   nothing,               15, consent, 16) \
+  X(AskExcerptStatus,     ExcerptStatus,                  administrator,                 nothing,               15, consent, 21) \
   X(KeepCalls,            Done,                           any_patient | retiring_keys, nothing, 15, vault, 8) \
   /* lifecycle */ \
   X(Readmit,              Done,                           administrator | any_patient | replaced_keys, restore, 60, none, 26) \
@@ -197,6 +198,7 @@
   X(HandOverPatient,      bool,                           any_hospital,                  nothing,               15, transfer, 1) \
   X(HandOverAbsentRecord, bool,                           any_hospital,                  nothing,               15, transfer, 2) \
   X(HandOverLostPeriod,   bool,                           any_hospital,                  nothing,               15, transfer, 3) \
+  X(AskExcerptsToHandOver, ConsolePage<ExcerptToHandOver>, administrator,                 restore,               15, consent, 22) \
   X(HandOverExcerpt,      Done,                           any_hospital,                  nothing,               15, consent, 17) \
   X(ListRetirements,      ConsolePage<NoticedRetirement>, any_hospital,                  restore,               15, new_keys, 4) \
   X(WithdrawRetirements,  WithdrawRetirements::Names,     administrator,                 restore,               15, new_keys, 5)

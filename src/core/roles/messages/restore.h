@@ -121,6 +121,23 @@ struct HandOverExcerpt {
   static auto fields(auto& self, auto visit) { return visit(self.name, self.keys); }
 };
 
+// Returns a page of the keys that a hospital which has left gives to its successor.
+struct AskExcerptsToHandOver {
+  bool are_inherited = false;  // those that it has taken over itself
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.are_inherited, self.cursor); }
+};
+
+// Has the fields of a HandOverExcerpt, since an answer cannot carry a Secret.
+struct ExcerptToHandOver {
+  ExcerptName name{};
+  Bytes32 key{}, token{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.name, self.key, self.token); }
+  [[nodiscard]] HandOverExcerpt request() const { return {name, {SecretKey(key), SecretKey(token)}}; }
+};
+
 // A name that a member has retired on another hospital's word alone.
 struct NoticedRetirement {
   static constexpr std::size_t most_earlier = 64;

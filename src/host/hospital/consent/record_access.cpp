@@ -79,6 +79,15 @@ void find_keyslots(RecordContext& context, const Identity& patient, std::functio
                });
 }
 
+void warn_of_many_patients(RecordContext& context, const roles::WriteSet& step, const Identity& doctor) {
+  const auto is_alarming = [&, now = context.now()](const roles::WriteSet& tables) {
+    return roles::count_patients_read(tables, doctor, now) >= roles::alarming_backings;
+  };
+  if (!is_alarming(step) || is_alarming(context.step())) return;
+  std::clog << "ALARM: " << to_string(doctor) << " has read the records of " << roles::alarming_backings
+            << " patients here in emergencies today: check them with caduceus hospital emergencies\n";
+}
+
 Bytes about_emergency(const TransactionHash& htxu) { return encode(std::pair(Byte{5}, htxu)); }
 
 ConsentedAccess::ConsentedAccess(RecordContext& context, GrantRequest request, HospitalView view, std::shared_ptr<const roles::Visit> visit,
@@ -140,14 +149,8 @@ Checked<void> EmergencyAccess::check(Rng& random) {
 }
 
 Checked<std::optional<roles::LogEntry>> EmergencyAccess::record(roles::WriteSet& step, Time now) {
-  const Identity& doctor = request_.licence.licence.doctor;
-  const auto is_alarming = [&] { return roles::count_patients_read(step, doctor, now) >= roles::alarming_backings; };
-  const bool was_alarming = is_alarming();
   auto entry = roles::record_emergency(step, request_, read_.memory, kept_, now);
-  if (!was_alarming && is_alarming()) {
-    std::clog << "ALARM: " << to_string(doctor) << " has read the records of " << roles::alarming_backings
-              << " patients here in emergencies today: check them with caduceus hospital emergencies\n";
-  }
+  warn_of_many_patients(context_, step, request_.licence.licence.doctor);
   return entry;
 }
 

@@ -37,6 +37,9 @@ void open_access(RecordContext& context, const RecordCall& call, SealedTo sealed
 // Calls `then` on the loop with the keyslots that MED names for the patient.
 void find_keyslots(RecordContext& context, const Identity& patient, std::function<void(std::vector<Bytes32>)> then);
 
+// Tells the operator if this step, which is yet to be written, makes a doctor's emergency reads of the day alarming.
+void warn_of_many_patients(RecordContext& context, const roles::WriteSet& step, const Identity& doctor);
+
 // Names the turn that the requests under one tx_ur take.
 [[nodiscard]] Bytes about_emergency(const TransactionHash& htxu);
 

@@ -19,11 +19,11 @@ class ExcerptCopies {
   explicit ExcerptCopies(RecordContext& context) : context_(context) {}
 
   void start();
-  void connected(const Identity& member, PeerId peer) { peers_[member] = peer; }
-  void disconnected(const Identity& member);
+  void connected(const Identity& member, PeerId peer);
+  void disconnected(const Identity& member) { peers_.erase(member); }
   void on_response(const Identity& member, const roles::NumberedResponse& response);
 
-  // Asks a member for the changes to any list. `then` is called once and later, with nothing after a refusal or five seconds of silence.
+  // Asks a member for the changes to any list. `then` is called once and later, with nothing after a refusal or eight seconds of silence.
   // The changes are not verified.
   using Answered = std::function<void(std::optional<roles::ExcerptChanges>)>;
   void ask(const Identity& member, const roles::AskExcerptChanges& question, Answered then);
@@ -38,21 +38,25 @@ class ExcerptCopies {
   [[nodiscard]] Time as_of(const Identity& hospital) const;
 
  private:
+  static constexpr std::uint64_t longest_unchecked = 60'000;  // ms
+
   class Round;
   struct Copy {
     std::map<Identity, std::uint64_t> cursors{};  // at other members than the keeper
     Time as_of{};
-    std::optional<Time> checked{};  // when the last complete round ended
-    bool is_in_round = false, wants_round = false;
+    std::optional<Time> checked{};  // when the last complete round asked the keeper
+    bool is_in_round = false, wants_round = false, has_warned = false;
   };
   struct Question {
     Identity member;
+    roles::AskExcerptChanges asked;
     Answered then;
   };
 
   void tick();
   void begin_round(const Identity& hospital, roles::ExcerptParties parties);
-  void give_up(std::uint64_t request);
+  // A question for a member that is not connected waits until it is.
+  void send(std::uint64_t request, const Question& question);
 
   RecordContext& context_;
   std::map<Identity, PeerId> peers_;

@@ -1,4 +1,4 @@
-// Serves lists of excerpts to their holders, and notes how far each holder has got with the lists that this hospital keeps current
+// Serves lists of excerpts to their holders, and notes how far each holder has got with this hospital's own list
 // (docs/protocol.md §7, "Excerpts"). A holder asks only after it has stored the last answer, so each question confirms that answer.
 #pragma once
 
@@ -20,28 +20,39 @@ class ExcerptSource {
   void date_own_list_by(std::function<Time()> as_of) { own_as_of_ = std::move(as_of); }
 
   void on(const RecordCall& call, const roles::AskExcerptChanges& ask);
+  // `due` is the number of patients whose own excerpts are still to be looked at.
+  [[nodiscard]] roles::ExcerptStatus status(std::uint64_t due);
 
   // Calls then(true) once a holder has the hospital's own list up to this number, and at once if no member has ever fetched that list.
   // Calls then(false) when the patience is over. It prompts the holders, so that nothing waits for their next round.
   void when_held(std::uint64_t number, std::chrono::milliseconds patience, std::function<void(bool)> then);
-  // Returns the number up to which a holder has confirmed a list since this node's start, or nothing if it has not asked.
-  [[nodiscard]] std::optional<std::uint64_t> confirmed_by(const Identity& holder, const Identity& hospital) const;
+
+  // Loads these rows of a list. The result ends before the first row whose blob cannot be read now.
+  using Loaded = std::function<void(std::vector<roles::ListedChange>)>;
+  void read(const Identity& hospital, std::vector<roles::StoredChange> rows, bool is_urgent, Loaded then);
+  // Signs a change on the event loop, and stores it. REQUIRES: it has its list's next number.
+  void publish(roles::WriteSet& step, roles::ListedChange listed);
 
  private:
+  struct Confirmation {
+    std::uint64_t number = 0;
+    Time was_current{};  // when that was last the newest number
+  };
   struct Waiter {
     std::uint64_t number = 0;
     std::function<void(bool)> then;
   };
 
-  void confirm(const Identity& holder, const roles::AskExcerptChanges& ask);
-  // Answers with these rows, after it has read those that are in the blob store.
-  void send(const RecordCall& call, const Identity& hospital, std::vector<roles::StoredChange> rows, roles::ExcerptChanges answer);
-  void withdraw_lost(const Identity& hospital, const roles::StoredChange& row);
+  void confirm(const Identity& holder, std::uint64_t number);
+  void release(std::uint64_t waiter, bool is_held);
+  // The list's keeper withdraws a change whose blob is lost, and any other holder fetches it again.
+  void replace_lost(const Identity& hospital, const roles::StoredChange& row);
 
   RecordContext& context_;
   ExcerptCopies& copies_;
   std::function<Time()> own_as_of_;
-  std::map<std::pair<Identity, Identity>, std::uint64_t> confirmed_;  // by holder and list
+  Time started_ = context_.now();
+  std::map<Identity, Confirmation> confirmed_;  // of the hospital's own list, by holder
   std::map<std::uint64_t, Waiter> waiters_;
   std::uint64_t last_waiter_ = 0;
 };

@@ -18,6 +18,9 @@ class ExcerptWriter {
                 std::chrono::milliseconds gathering);
 
   void start();
+  void on(const RecordCall& call, const roles::AskExcerptStatus& /*ask*/) {
+    context_.answer(call, roles::response_with(source_.status(due())));
+  }
   // Calls then(true) once the patient's excerpts have every urgent change and a holder has them, and then(false) when the patience is over.
   void when_current(const Identity& patient, std::chrono::milliseconds patience, std::function<void(bool)> then);
   // Estimates how many patients' excerpts are still to be looked at. It is 0 only if all are current.

@@ -10,6 +10,7 @@
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/records/intake.h"
 #include "core/roles/hospital/records/search_index.h"
+#include "core/roles/hospital/state/inherited_excerpt_rows.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 
 namespace caduceus::roles {
@@ -77,6 +78,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
   step.put(erased_records, {record->patient, receipt.htxm}, Byte{1});
   if (waits) {
     step.put(table, receipt.htxm, *record);
+    queue_inherited_excerpts(step, record->patient);
   } else {
     const auto facts = step.get(record_facts, {record->patient, record->place});
     release_record(step, step.get(held_records, receipt.htxm).value());

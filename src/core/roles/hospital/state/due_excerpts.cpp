@@ -2,11 +2,14 @@
 
 #include <algorithm>
 
+#include "core/roles/hospital/state/inherited_excerpt_rows.h"
+
 namespace caduceus::roles {
 
 void queue_excerpt(WriteSet& step, const Identity& patient, ExcerptQueue queue, const std::optional<RecordPlace>& from) {
   const DueExcerpt before = step.get(due_excerpts, {queue, patient}).value_or(DueExcerpt{0, from});
   step.put(due_excerpts, {queue, patient}, {before.changes + 1, std::min(before.from, from)});
+  queue_inherited_excerpts(step, patient);
 }
 
 ExcerptDues excerpt_dues(const WriteSet& step, const Identity& patient) {

@@ -60,6 +60,15 @@ std::vector<StoredChange> changes_after(const WriteSet& step, const Identity& ho
   return page;
 }
 
+void forget_change(WriteSet& step, const Identity& hospital, const Bytes32& address) {
+  const auto entry = step.get(excerpt_entries, {hospital, address});
+  if (!entry) return;
+  ExcerptListHead head = excerpt_list_of(step, hospital);
+  erase_change(step, hospital, address, head);
+  head.cursor = std::min(head.cursor, entry->number - 1);
+  step.put(excerpt_lists, hospital, head);
+}
+
 bool drop_excerpt_list(WriteSet& step, const Identity& hospital, std::size_t most) {
   std::vector<Bytes32> addresses;
   step.for_each_under(excerpt_entries, encode(hospital), [&](const std::pair<Identity, Bytes32>& key, const ExcerptEntry& /*entry*/) {

@@ -56,6 +56,8 @@ bool store_change(WriteSet& step, ListedChange listed);
 // Returns the rows that fit one answer to AskExcerptChanges.
 [[nodiscard]] std::vector<StoredChange> changes_after(const WriteSet& step, const Identity& hospital, std::uint64_t after);
 
+// Erases a holder's change whose blob is lost, and moves the cursor back, so that it is fetched again.
+void forget_change(WriteSet& step, const Identity& hospital, const Bytes32& address);
 // Erases up to `most` changes of a list, and its head with the last one. Returns whether the list is gone.
 bool drop_excerpt_list(WriteSet& step, const Identity& hospital, std::size_t most);
 

@@ -56,6 +56,7 @@
   X(89, read_excerpts, backed_up)              \
   X(90, inherited_excerpts, backed_up)         \
   X(91, due_inherited_excerpts, backed_up)     \
+  X(92, last_excerpt_reads, backed_up)         \
   X(87, damaged_records, backed_up)            \
   X(88, scrub_cursor, backed_up)               \
   X(50, orders, backed_up)                     \
