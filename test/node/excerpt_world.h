@@ -33,6 +33,7 @@ class ExcerptWorld : public testing::Test {
     std::set<roles::TableId> lost_tables;
     std::function<void(roles::ListedChange&)> alter_change;  // in each answer to a holder
 
+    std::optional<Time> newest_sblock;  // of a node that is catching up
     std::size_t writes = 0;  // that changed anything
     std::size_t changes_sent = 0;
 
@@ -144,7 +145,7 @@ class ExcerptWorld : public testing::Test {
     void ban(PeerId /*peer*/, std::chrono::milliseconds /*duration*/) override { ADD_FAILURE() << "a hospital bans an honest caller"; }
 
     [[nodiscard]] const sup::SupState& sup() const override { return believed_sup ? *believed_sup : *all_.sup_; }
-    [[nodiscard]] Heights heights() const override { return {all_.height_, now(), all_.height_, all_.height_, {}}; }
+    [[nodiscard]] Heights heights() const override { return {all_.height_, newest_sblock.value_or(now()), all_.height_, all_.height_, {}}; }
     void submit(SupTransaction /*transaction*/, std::function<void(const sup::Reply&)> /*then*/) override {}
     void speak(Bytes /*word*/, std::function<void(const sup::Reply&)> /*then*/) override {}
     [[nodiscard]] Identity account_of(const NetworkId& /*net*/, const Identity& /*patient*/) const override {

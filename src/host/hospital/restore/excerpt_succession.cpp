@@ -81,7 +81,9 @@ std::optional<roles::StoredChange> ExcerptSuccession::revise(roles::WriteSet& st
     source_.publish(step, roles::withdraw_excerpt(name.hospital, number, address));
     return forget();
   };
-  const auto account = step.get(roles::med_accounts, name.patient);
+  // A withdrawal cannot be undone, and a node that is catching up may see an older keyslot.
+  const bool has_med = context_.is_sup_current() && context_.chains().heights().med_final >= context_.chains().sup().anchor().height;
+  const auto account = has_med ? step.get(roles::med_accounts, name.patient) : std::nullopt;
   const std::vector<Bytes32> keyslots = account ? context_.chains().keyslots_of(*account) : std::vector<Bytes32>();
   if (roles::has_excerpt_ended(step, name, parties.signers, keyslots)) return withdraw();
   if (row->checked == entry->number && !step.get(roles::due_inherited_excerpts, name)) return std::nullopt;

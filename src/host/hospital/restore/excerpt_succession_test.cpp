@@ -83,6 +83,14 @@ TEST_F(excerpt_succession, a_successor_withdraws_the_excerpt_of_a_replaced_card)
   EXPECT_EQ(status_of(h(4)).held + status_of(h(2)).held, 0U);
 }
 
+TEST_F(excerpt_succession, a_successor_that_is_catching_up_withdraws_nothing) {
+  close();
+  h(4).newest_sblock = Time(now_.value() - one_day);
+  h(4).believed_keyslots = {{hash({as_bytes("an earlier card")})}};
+  settle();
+  EXPECT_EQ(read(h(2), unlock(reader())), "Latex, Penicillin");
+}
+
 TEST_F(excerpt_succession, a_former_holder_drops_its_copy_only_when_both_holders_have_it) {
   h(4).crash();
   unseat({SeatAction::leave, h(1).identity(), {}, {}, h(4).identity()});
