@@ -39,7 +39,7 @@ Bytes32 digest_of_bars(const Bars& bars, std::span<const Identity> moved) {
 }
 
 bool has_recent_dispute(const WriteSet& step, Time now) {
-  return std::ranges::any_of(disputes_of(step),
+  return std::ranges::any_of(patient::disputes_of(step),
                              [&](const HeldDispute& one) { return one.committed && one.committed->time + Bar::length > now; });
 }
 
