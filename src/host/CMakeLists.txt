@@ -215,6 +215,7 @@ caduceus_library(records
 caduceus_test(records CHEAP_ARGON2
   SOURCES hospital/patients/backup_keeper_test.cpp hospital/members/enrolment_front_test.cpp hospital/consent/record_access_test.cpp hospital/audit/record_admin_test.cpp
           hospital/consent/record_answers_test.cpp hospital/emergency/record_backings_test.cpp hospital/records/record_deliveries_test.cpp
+          hospital/records/emergency_deliveries_test.cpp
           hospital/consent/catalogues_test.cpp hospital/state/journal_test.cpp hospital/restore/journal_upkeep_test.cpp hospital/request_gate_test.cpp
           hospital/state/callers_test.cpp hospital/records/choices_test.cpp hospital/state/endings_test.cpp hospital/records/renewals_test.cpp
           hospital/lifecycle/migrations_test.cpp hospital/restore/mirrored_files_test.cpp

@@ -1,5 +1,5 @@
-// After an emergency the patient is in control, by commands and in the apps. A doctor whose hospital the patient has not added is told where
-// to record instead, and the patient is offered that hospital. While a hospital lacks its bar, a dispute offers a new card, too.
+// After an emergency the patient is in control, by commands and in the apps. A doctor whose hospital the patient has not added writes to one
+// that they have, and the patient is offered that hospital. While a hospital lacks its bar, a dispute offers a new card, too.
 //   node after_emergency_test.mjs BUILD [FOLDER]    screenshots go to the folder; LOCALE=zh-CN runs the apps in Chinese
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -59,15 +59,16 @@ async function prepare() {
 
 async function commandsSayWhereToRecord() {
   const okafor = (...args) => net.of(doctor, 'doctor', ...args);
-  await emergency(doctor, 'open', '--card', net.path('pat-b.card'), '--reason', 'allergy');
   const known = ['--known', (await wallet('status', '--offline')).identity];
   const anaphylaxis = ['allergy', '--substance', 'Contrast medium', '--reaction', 'Anaphylaxis'];
   const letter = ['write', net.file('letter.txt', 'Anaphylaxis after contrast medium.')];
-  assert.deepEqual(await okafor('linked', ...known), { hospital: 'h4', linked: false });
-  for (const whose of [known, cardOf('pat-b')]) {
-    for (const command of [anaphylaxis, letter]) await assert.rejects(okafor(...command, ...whose), ownSystem);
-  }
-  await assert.rejects(okafor(...anaphylaxis, ...known, '--lang', 'zh'), /请记录在本院自己的系统中/);
+  assert.deepEqual(await okafor('linked', ...known), { hospital: 'h4', linked: false, stored_at: null });
+  for (const command of [anaphylaxis, letter]) await assert.rejects(okafor(...command, ...cardOf('pat-b')), ownSystem);
+  await assert.rejects(okafor(...anaphylaxis, ...cardOf('pat-b'), '--lang', 'zh'), /请记录在本院自己的系统中/);
+
+  await emergency(doctor, 'open', '--card', net.path('pat-b.card'), '--reason', 'allergy');
+  assert.deepEqual(await okafor('linked', ...known), { hospital: 'h4', linked: false, stored_at: 'h1' });
+  assert.equal((await okafor(...anaphylaxis, ...cardOf('pat-b'))).records[0].hospital, 'h1');
   await assert.rejects(okafor(...anaphylaxis, '--known', 'nobody'), /not one of your known patients/);
 
   assert.match(await printed('accesses'), /caduceus patient visit --hospital h4$/m);
@@ -120,12 +121,18 @@ async function aDisputeOffersWhatEndsTheAccess() {
   assert.deepEqual(await medicinesRead('dr-chen', next.case), ['Lithium', 'Sertraline']);
 }
 
-async function theFormSaysSoFirst({ clinician, id }) {
+async function theFormNamesTheStoringHospital({ clinician, id }) {
   await clinician.go('emergency', id);
   await clinician.sees('Penicillin');
   await clinician.press('Add an allergy');
-  await clinician.sees('Nothing can be stored here');
+  await clinician.page
+    .locator('.form-panel')
+    .getByText(/what you sign is stored at|您签名的内容将保存在/)
+    .waitFor();
+  await clinician.fill('Allergic to', 'Iohexol');
   await look(clinician, 'form');
+  assert.equal((await clinician.reportOf('allergy', () => clinician.press('Sign'))).records[0].hospital, 'h1');
+  await clinician.sees('Iohexol');
 }
 
 async function theReviewOffersTheHospital({ clinician, owner }) {
@@ -137,10 +144,6 @@ async function theReviewOffersTheHospital({ clinician, owner }) {
   await look(owner, 'added');
   await clinician.page.reload();
   assert.equal((await clinician.reportOf('linked', () => clinician.press('Write a note'))).linked, true);
-  await clinician.page.locator('.form-panel .notice.info').first().waitFor(); // The doctor still needs the check-in code.
-  await clinician.seesNoMore('Nothing can be stored here');
-  const { identity } = await net.of(patient, 'patient', 'status', '--offline');
-  await assert.rejects(net.of(doctor, 'doctor', 'note', '--known', identity, '--text', 'Seen.'), /check-in code.*hospital's own system/);
 }
 
 async function theAppEndsTheAccess({ clinician, owner, id }) {
@@ -178,7 +181,8 @@ async function inTheApps() {
   try {
     const clinician = await Person.open(browser, net.linkOf(doctor), wrong, { locale, width: 1280 });
     const owner = await Person.open(browser, net.linkOf(patient), wrong, { locale });
-    for (const step of [theFormSaysSoFirst, theReviewOffersTheHospital, theAppEndsTheAccess]) await step({ clinician, owner, id });
+    for (const step of [theFormNamesTheStoringHospital, theReviewOffersTheHospital, theAppEndsTheAccess])
+      await step({ clinician, owner, id });
   } finally {
     await browser.close();
   }

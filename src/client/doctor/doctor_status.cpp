@@ -13,18 +13,36 @@
 #include "client/doctor/emergency/prepared_unlock.h"
 #include "client/operation/report.h"
 #include "client/words/messages.h"
+#include "core/base/shown_text.h"
 #include "core/roles/doctor/records/doctor_cases.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
 #include "core/roles/doctor/records/doctor_grants.h"
 #include "core/roles/doctor/records/doctor_restore.h"
 #include "core/roles/doctor/records/doctor_rights.h"
 #include "core/roles/doctor/records/patient_index.h"
+#include "core/roles/doctor/records/patient_names.h"
 #include "core/roles/doctor/records/rights_overview.h"
 
 namespace caduceus {
 namespace {
 
 constexpr std::uint64_t renewal_time = 30ULL * 86'400'000;  // ms: enough to get a new licence
+
+// Names a delivery that no hospital took before its emergency ended.
+struct UndeliveredRow {
+  std::string patient;
+  std::optional<std::string> name;
+  std::string htxm;  // of its first record
+  std::vector<std::string> titles{};
+  CADUCEUS_KEYS(UndeliveredRow, patient, name, htxm, titles);
+};
+
+UndeliveredRow undelivered_row(const DoctorSession& session, const roles::PendingDelivery& pending) {
+  const Identity& patient = pending.deliver.patient;
+  UndeliveredRow row{to_string(patient), roles::shown_name(session.step(), patient), to_hex(pending.hashes(session.self()).front())};
+  for (const roles::RecordDraft& draft : pending.drafts.items) row.titles.push_back(one_line(draft.title.value));
+  return row;
+}
 
 struct DoctorStatus {
   std::string identity;
@@ -41,8 +59,9 @@ struct DoctorStatus {
   std::vector<std::string> hospitals;
   bool has_pin = false;
   std::vector<Message> warnings;
+  std::vector<UndeliveredRow> undelivered;
   CADUCEUS_KEYS(DoctorStatus, identity, hospital, expires, revoked, sup, patients, questions, grants, cases, deliveries, letters, hospitals,
-                has_pin, warnings);
+                has_pin, warnings, undelivered);
 };
 
 template <class K, class V>
@@ -104,9 +123,13 @@ Result<Reported<DoctorStatus>> doctor_status(DoctorSession& session, const Offli
   standing.wants_pin = is_pin_wanted(view);
   standing.is_restored_without_pin = roles::is_restored_without_pin(view);
   standing.restored_by_hospital = view.get(roles::restore_time, roles::restored_by_hospital);
-  const std::vector<roles::PendingDelivery> pending = roles::pending_deliveries(view);
-  standing.deliveries = pending.size();
-  for (const roles::PendingDelivery& one : pending) standing.undelivered += is_undelivered(session, one) ? 1U : 0U;
+  for (const roles::PendingDelivery& one : roles::pending_deliveries(view)) {
+    if (is_undelivered(session, one)) {
+      report.output.undelivered.push_back(undelivered_row(session, one));
+    } else {
+      ++standing.deliveries;
+    }
+  }
   standing.letters = roles::doctor_letters(view).size();
   report.output.identity = to_string(standing.licence.doctor);
   report.output.hospital = to_string(standing.licence.hospital);
@@ -123,6 +146,10 @@ Result<Reported<DoctorStatus>> doctor_status(DoctorSession& session, const Offli
   report.output.has_pin = roles::has_pin(view);
   report.output.warnings = warnings;
   for (const Message& warning : warnings) report.say(session.say(warning));
+  for (const UndeliveredRow& one : report.output.undelivered) {
+    report.say(one.name ? one_line(*one.name) : one.patient,
+               one.titles.front() + "  " + session.say("not delivered: the emergency access ended first"_t));
+  }
   return report;
 }
 
@@ -181,13 +208,10 @@ std::vector<Message> warnings_of(const DoctorStanding& standing, Time now) {
         "The hospital restored your account on {0}. Drafts and records that were still waiting to be sent are lost: write them again. Recent requests and consents may be missing: ask again. If your PIN is refused, ask the front desk to reset it."_t,
         {to_text(*restored)}));
   }
-  if (standing.undelivered > 0)
-    warn("records that you signed in an emergency were not delivered before it ended (deliveries: {0}). caduceus doctor sync lists them"_t,
-         {std::to_string(standing.undelivered)});
-  if (standing.deliveries > standing.undelivered)
+  if (standing.deliveries > 0)
     warn(
         "records that you signed are not in the chart yet (deliveries: {0}). They will be sent with the next sync: do not write them again"_t,
-        {std::to_string(standing.deliveries - standing.undelivered)});
+        {std::to_string(standing.deliveries)});
   if (standing.letters > 0) warn("messages not sent yet: {0}. They will be sent with the next sync"_t, {std::to_string(standing.letters)});
   return all;
 }

@@ -16,7 +16,6 @@ struct DoctorStanding {
   bool wants_pin = false;  // his hospital backs no emergency of his until he has one
   bool is_restored_without_pin = false;
   std::size_t deliveries = 0;  // of records that were signed, and are not in the chart
-  std::size_t undelivered = 0;  // those of them whose emergency has ended
   std::size_t letters = 0;  // that were not sent
   std::optional<Time> restored_by_hospital{};
 };

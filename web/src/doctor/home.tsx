@@ -75,6 +75,7 @@ export function Home({ answers, putAway }: HomeInput) {
     <Page title={say("patients")} actions={<CardButtons />}>
       {!onlyReads && <OpenCases />}
       {!onlyReads && <Later quietly draw={({ HeldRecords }) => <HeldRecords />} />}
+      {!onlyReads && !!status?.undelivered.length && <Later quietly draw={({ Undelivered }) => <Undelivered of={status.undelivered} />} />}
       {answers.map((answer) =>
         answer.kind === "yes" ? <Yes key={answer.id} of={answer} /> : <No key={answer.id} of={answer} putAway={putAway} />,
       )}

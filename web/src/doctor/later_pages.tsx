@@ -6,4 +6,5 @@ export { Results } from "./chart/results.tsx";
 export { WholeChart } from "./chart/whole.tsx";
 export { HeldRecords, HoldHints } from "./held.tsx";
 export { FindPatient, NeedsPassphrase, NoList } from "./launch.tsx";
+export { Undelivered } from "./undelivered.tsx";
 export { Write } from "./write.tsx";

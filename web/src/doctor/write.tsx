@@ -6,10 +6,10 @@ import { formatList, formatSize } from "../format.ts";
 import { useProgress } from "../live.ts";
 import { tooLong } from "../parts/form.tsx";
 import { Card, Details, FileField, Form, Icon, Messages, Notice, Progress, Select, TextField, Tick } from "../parts/index.ts";
-import { addressOf } from "../route.ts";
 import { say } from "../words/doctor.ts";
 import { say as sayLater, tell as tellLater } from "../words/doctor_later.ts";
 import { whoIs } from "./card.tsx";
+import type { Scope } from "./chart/scope.ts";
 import { RecordTitle, usePatient } from "./names.tsx";
 import { call } from "./operations.ts";
 import { WritingLimit } from "./writing_limit.tsx";
@@ -102,7 +102,8 @@ function useChosenFiles(patient: string): Chosen {
 }
 
 // `corrects`: the place of the record that these take the place of.
-export function Write({ patient, corrects }: { patient: string; corrects?: string }) {
+export function Write({ scope, corrects }: { scope: Scope; corrects?: string }) {
+  const { patient } = scope;
   const { name } = usePatient(patient);
   const chosen = useChosenFiles(patient);
   const [attempt, setAttempt] = useState(0); // the same file may be chosen again
@@ -112,7 +113,7 @@ export function Write({ patient, corrects }: { patient: string; corrects?: strin
     chosen.add(files);
   };
   const title = corrects ? sayLater("correct_of", { name }) : sayLater("write_of", { name });
-  if (written) return <Done title={title} patient={patient} records={written} />;
+  if (written) return <Done title={title} back={scope.address("timeline")} records={written} />;
   return (
     <Card title={title}>
       <WritingLimit key={patient} patient={patient} isBegun={chosen.files.length > 0}>
@@ -299,7 +300,7 @@ function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) 
   );
 }
 
-function Done({ title, patient, records }: { title: string; patient: string; records: readonly WrittenRow[] }) {
+function Done({ title, back, records }: { title: string; back: string; records: readonly WrittenRow[] }) {
   const waiting = records.filter((one) => one.place === null);
   return (
     <Card title={title}>
@@ -318,7 +319,7 @@ function Done({ title, patient, records }: { title: string; patient: string; rec
         ))}
       </ul>
       <div class="actions">
-        <a class="button main" href={addressOf("patients", patient, "timeline")}>
+        <a class="button main" href={back}>
           {sayLater("to_patient")}
         </a>
       </div>

@@ -1,11 +1,10 @@
-// Says why a form cannot be stored, and where to record it instead. The patient may be unconscious, and unable to help.
+// Says where a form will be stored if that is another hospital, or why it cannot be stored and where to record it instead.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { PatientLinkOutput } from "../api_types.ts";
 import { hospitalName } from "../names.ts";
 import { Notice } from "../parts/index.ts";
 import { say, tell } from "../words/chart.ts";
-import { CardButtons } from "./card.tsx";
-import { usePatient } from "./names.tsx";
 import { call } from "./operations.ts";
 
 interface Input {
@@ -16,37 +15,26 @@ interface Input {
 
 // Where nothing can be stored, the reason takes the form's place.
 export function WritingLimit({ patient, isBegun, children }: Input) {
-  const [unlinked, setUnlinked] = useState("");
+  const [link, setLink] = useState<PatientLinkOutput>();
   useEffect(() => {
     // A hospital that does not answer may still take the record later, and otherwise refuses it in the same words.
     call("linked", { known: patient }).then(
-      ({ report }) => setUnlinked(report.linked ? "" : report.hospital),
+      ({ report }) => setLink(report),
       () => undefined,
     );
   }, [patient]);
+  const isRefused = !!link && !link.linked && !link.stored_at;
   return (
     <>
-      <Limit patient={patient} unlinked={unlinked} />
-      {(!unlinked || isBegun) && children}
+      {isRefused && (
+        <Notice tone="warning" title={say("cannot_store")}>
+          {tell("cannot_store_why", { hospital: hospitalName(link.hospital) })}
+        </Notice>
+      )}
+      {(!isRefused || isBegun) && children}
+      {link?.stored_at && link.stored_at !== link.hospital && (
+        <p class="hint">{tell("stored_elsewhere", { hospital: hospitalName(link.stored_at) })}</p>
+      )}
     </>
-  );
-}
-
-function Limit({ patient, unlinked }: { patient: string; unlinked: string }) {
-  const { isKnown } = usePatient(patient);
-  if (unlinked)
-    return (
-      <Notice tone="warning" title={say("cannot_store")}>
-        {tell("cannot_store_why", { hospital: hospitalName(unlinked) })}
-      </Notice>
-    );
-  if (isKnown) return null;
-  return (
-    <Notice>
-      <p>{say("needs_card")}</p>
-      <div class="actions">
-        <CardButtons />
-      </div>
-    </Notice>
   );
 }

@@ -37,7 +37,11 @@ export function RecordPage({ name }: { name: string }) {
 
 function Known({ of: record }: { of: HeldRecord }) {
   const hospital = hospitalName(record.hospital);
-  const author = record.origin === "doctor" && !isDeskNotice(record) ? tell("by_doctor", { doctor: doctorName(record.doctor), hospital }) : hospital;
+  const doctor = doctorName(record.doctor);
+  const signer = record.doctor_of
+    ? tell("by_outside_doctor", { doctor, employer: hospitalName(record.doctor_of), hospital })
+    : tell("by_doctor", { doctor, hospital });
+  const author = record.origin === "doctor" && !isDeskNotice(record) ? signer : hospital;
   return (
     <Page
       title={record.heading}

@@ -127,10 +127,13 @@ export const { say, tell, table } = wordsOf({
   draft_saving: ["Saving the draft…", "正在保存草稿…"],
   draft_saved: ["Draft saved.", "草稿已保存。"],
   draft_not_saved: ["The draft is not saved yet. Keep this page open.", "草稿尚未保存，请勿关闭此页面。"],
-  needs_card: [
-    "Signing needs the card from the patient's app; the emergency card is not enough. Your draft is kept until then. If the patient cannot show it, record this in your hospital's own system.",
-    "签名需要患者应用中的就诊码，急救卡不能用于书写病历。草稿会为您保留。如果患者无法出示，请记录在本院自己的系统中。",
+  stored_elsewhere: [
+    "In this emergency, what you sign is stored at {hospital}, which has the patient's records.",
+    "本次紧急访问中，您签名的内容将保存在已有该患者病历的{hospital}。",
   ],
+  author_of: ["{doctor} of {hospital}", "{hospital}的{doctor}"],
+  discard_record: ["Discard the record", "放弃这份病历"],
+  discard_waiting: ["No hospital has stored this yet. It will be deleted, with anything that you signed together with it.", "还没有医院保存这份病历。它和同时签名的其他病历都将被删除。"],
   cannot_store: ["Nothing can be stored here", "这里无法保存任何内容"],
   cannot_store_why: [
     "The patient has not added {hospital}. Record this in your hospital's own system. You can sign here once the patient has added the hospital in their app.",

@@ -3,6 +3,11 @@ import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
   hospital: ["Hospital", "医院"],
+  undelivered: ["Not delivered before the emergency access ended", "紧急访问结束前未能送达"],
+  undelivered_why: [
+    "No hospital has these records, so enter them in your hospital's own system. Unless you discard them, they are sent with your next emergency access or check-in for the patient.",
+    "没有医院收到这些病历，请记录在本院自己的系统中。如不放弃，下次对该患者进行紧急访问或扫描其就诊码后会自动发送。",
+  ],
   write_of: ["Records for {name}", "为 {name} 添加病历"],
   correct_of: ["Replace a record of {name}", "更正 {name} 的病历"],
   files_hint: ["FHIR, PDF, pictures, texts, anything. Drop them here.", "FHIR、PDF、图片、文本等均可，可拖放到此处。"],

@@ -166,6 +166,7 @@ export const { say, tell, table } = wordsOf({
   record: ["Record", "病历"],
   untitled_record: ["Untitled record", "无标题病历"],
   by_doctor: ["by {doctor}, {hospital}", "{hospital}的{doctor}"],
+  by_outside_doctor: ["by {doctor}, {employer}; stored at {hospital}", "{employer}的{doctor}；保存在{hospital}"],
   give_this: ["Share", "授权医生查看"],
   more_actions: ["More actions", "更多操作"],
   replaced: ["Replaced by a newer one", "已被更新的病历取代"],

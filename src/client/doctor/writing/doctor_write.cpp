@@ -178,6 +178,18 @@ Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& i
   return found;
 }
 
+// Finds the delivery from an emergency with which the record waits. A chart names it by the beginning of its htxM, as in "h1:3fa94c07".
+std::optional<roles::PendingDelivery> waiting_named(const DoctorSession& session, const WrongRecordInput& input) {
+  constexpr std::size_t least_digits = 8;
+  const std::string text = trimmed_id(input.record), digits = text.substr(text.find(':') + 1);
+  const auto patient = present_patient(session, input.chart.patient);
+  if (!patient || digits.size() < least_digits) return std::nullopt;
+  for (const roles::Written& one : roles::written_for(session.step(), *patient)) {
+    if (!one.record.place && to_hex(one.htxm).starts_with(digits)) return waiting_in_emergency(session, one.htxm);
+  }
+  return std::nullopt;
+}
+
 // REQUIRES: there is one record.
 Result<void> write_instead(DoctorSession& session, Chart& chart, const Replaced& replaced, Sources sources, bool is_sure,
                            Reported<WriteOutput>& report) {
@@ -195,9 +207,9 @@ Result<Reported<WriteOutput>> correct_record(DoctorSession& session, const Corre
   TRY_VOID(input.sources.check());
   Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
-  TRY(const Replaced replaced, find_replaced(session, input));
-  if (waiting_in_emergency(session, replaced.htxm))
+  if (waiting_named(session, input))
     return failure("no hospital has stored this record yet: withdraw it, and write the corrected version"_t);
+  TRY(const Replaced replaced, find_replaced(session, input));
   const ImportedFiles files(session);
   TRY(Chart chart, find_chart(session, input.chart, replaced.htxm));
   TRY(Sources sources, read_sources(session, input.sources, Purpose::write, recogniser(session, chart)));
@@ -227,13 +239,12 @@ Result<Reported<WriteOutput>> withdraw(DoctorSession& session, const WithdrawInp
   if (reason.empty()) return failure("{0} must not be empty"_t, {"--reason"});
   if (reason.size() > 200) return failure("{0} can have at most {1} bytes"_t, {"--reason", "200"});
   // This comes first, since delivering would put the record into the chart.
-  const auto htxm = parse_hex<TransactionHash>(trimmed_id(input.record));
-  if (const auto waiting = htxm ? waiting_in_emergency(session, *htxm) : std::nullopt; waiting && !waiting->route.value().is_unanswered)
+  if (const auto waiting = waiting_named(session, input); waiting && !waiting->route.value().is_unanswered)
     return discard_waiting(session, *waiting);
   Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
+  if (const auto waiting = waiting_named(session, input)) return discard_waiting(session, *waiting);
   TRY(const Replaced replaced, find_replaced(session, input));
-  if (const auto waiting = waiting_in_emergency(session, replaced.htxm)) return discard_waiting(session, *waiting);
   const ImportedFiles files(session);
   TRY(const auto folder, make_scratch(session));
   const std::filesystem::path file = folder / "withdrawal.txt";

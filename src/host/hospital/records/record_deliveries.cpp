@@ -210,7 +210,6 @@ Checked<void> RecordDeliveries::admit_author(roles::WriteSet& step, const Identi
 }
 
 void RecordDeliveries::on(RecordCall call, roles::Deliver delivery) {
-  if (delivery.group.group.doctor != call.caller) return context_.refuse(call, Reject::caller_other);
   // A record for an earlier name goes where that name's records went, unless it arrived before they did. An emergency ends with its name.
   if (context_.check_own_doctor(call.caller) && !roles::delivered_before(context_.step(), delivery).value_or(std::nullopt))
     delivery.patient = roles::file_name_of(context_.step(), delivery.patient);
@@ -218,6 +217,7 @@ void RecordDeliveries::on(RecordCall call, roles::Deliver delivery) {
   context_.run_exclusive(std::move(call), about_patient(patient), [this, delivery = std::move(delivery)](RecordCall mine) mutable {
     const auto employer = context_.employer_of(mine.caller);
     if (!employer) return context_.refuse(mine, employer.error());
+    if (delivery.group.group.doctor != mine.caller) return context_.refuse(mine, Reject::caller_other);
     const auto before = roles::delivered_before(context_.step(), delivery);
     if (!before) return context_.refuse(mine, before.error());
     if (*before) return context_.answer(mine, **before);

@@ -13,7 +13,7 @@ TEST_F(RecordRenewalsTest, ALicenceWaitsForItsOwnDoctorAndDevice) {
   restart();
   EXPECT_TRUE(get<roles::Renewals>(doctor().identity(), roles::AskRenewals{0}).licence);
   EXPECT_FALSE(get<roles::Renewals>(doctor().identity(), roles::AskRenewals{1}).licence);
-  EXPECT_EQ(refusal(guest().identity(), roles::AskRenewals{0}), name_of(Reject::caller_other));
+  EXPECT_FALSE(get<roles::Renewals>(guest().identity(), roles::AskRenewals{0}).licence);
 }
 
 TEST_F(RecordRenewalsTest, ANewSignatureCountsOnlyForTheSameRecords) {
@@ -27,6 +27,8 @@ TEST_F(RecordRenewalsTest, ANewSignatureCountsOnlyForTheSameRecords) {
   other.group.records = late.group.records;
   EXPECT_EQ(sign(other), name_of(Reject::aggregate_invalid));
   EXPECT_EQ(get<roles::Renewals>(doctor().identity(), roles::AskRenewals{}).late.items.size(), 1U);
+  EXPECT_TRUE(get<roles::Renewals>(guest().identity(), roles::AskRenewals{}).late.items.empty());
+  EXPECT_EQ(refusal(guest().identity(), roles::SignAgain{{7, late}}), name_of(Reject::caller_other));
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ export function Drafts({ scope: { patient } }: { scope: Scope }) {
 
 export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?: DoctorSummary }) {
   const { drafts, panel } = usePanel(patient);
-  const { name, isKnown } = usePatient(patient);
+  const { name } = usePatient(patient);
   const [isDiscarding, setDiscarding] = useState(false);
   const box = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -102,12 +102,7 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
         </button>
       </div>
       <WritingLimit key={`${patient} ${form}`} patient={patient} isBegun={!!kept}>
-        <Form
-          key={`${form} ${draft.fields.entry}`}
-          send={say("sign")}
-          beside={beside}
-          onSend={() => (isKnown ? sign(draft) : Promise.reject(new Error(say("needs_card"))))}
-        >
+        <Form key={`${form} ${draft.fields.entry}`} send={say("sign")} beside={beside} onSend={() => sign(draft)}>
           <FormFields form={form} fields={draft.fields} change={change} chart={chart} />
           <Tick
             label={say("sensitive")}

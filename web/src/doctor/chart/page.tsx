@@ -59,7 +59,7 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
       return <Later draw={({ Ask }) => <Ask patient={patient} done={() => location.assign(addressOf("patients", patient))} />} />;
     if (onlyReads && (tab === "write" || tab === "correct" || error))
       return <Later draw={({ NeedsPassphrase }) => <NeedsPassphrase then={["patients", patient]} />} />;
-    if (tab === "write" || tab === "correct") return <Later draw={({ Write }) => <Write patient={patient} corrects={rest[0]} />} />;
+    if (tab === "write" || tab === "correct") return <Later draw={({ Write }) => <Write scope={scope} corrects={rest[0]} />} />;
     if (!chart || isFirstListing) return !error && <Loading />;
     if (tab === "results") return <Later draw={({ Results }) => <Results scope={scope} chosen={rest[0]} />} />;
     if (tab === "timeline") return <Timeline scope={scope} />;
@@ -94,11 +94,9 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
               {say("ask")}
             </a>
           )}
-          {isKnown && (
-            <a class="button" href={scope.address("write")}>
-              {say("add_files")}
-            </a>
-          )}
+          <a class="button" href={scope.address("write")}>
+            {say("add_files")}
+          </a>
         </div>
       </div>
       {!onlyReads && <Drafts scope={scope} />}

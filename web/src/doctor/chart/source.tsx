@@ -8,6 +8,7 @@ import { RecordContent } from "../../records/record_content.tsx";
 import { say } from "../../words/chart.ts";
 import { say as sayDoctor, tell } from "../../words/doctor.ts";
 import { call, useReport } from "../operations.ts";
+import { DiscardWaiting } from "./discard_waiting.tsx";
 import type { Scope } from "./scope.ts";
 import { dayOf, originOf, titleOf } from "./timeline.tsx";
 
@@ -60,6 +61,7 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
             <Button onPress={() => setWithdrawing(true)}>{sayDoctor("withdraw")}</Button>
           </div>
         )}
+        {record.is_own && !record.is_delivered && "case" in scope.input && <DiscardWaiting patient={scope.patient} record={record.record} />}
       </div>
       <p class="quiet">
         {[originOf(record), record.written && sayDoctor("written_at", { time: formatTime(record.written) }), checked]

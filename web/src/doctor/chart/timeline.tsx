@@ -73,8 +73,10 @@ export function Timeline({ scope }: { scope: Scope }) {
 
 export const titleOf = (record: TimelineRecord) => (record.content === "notice" ? say("withdrawal") : record.title || say("untitled"));
 export const dayOf = (record: TimelineRecord) => (record.date ? formatDay(localDay(record)) : say("undated"));
-export const originOf = (record: TimelineRecord) =>
-  [hospitalName(record.hospital), record.origin === "doctor" && record.doctor && doctorName(record.doctor)].filter(Boolean).join(" · ");
+const authorOf = (doctor: string, employer?: string) =>
+  employer ? say("author_of", { doctor: doctorName(doctor), hospital: hospitalName(employer) }) : doctorName(doctor);
+export const originOf = ({ hospital, origin, doctor, doctor_of }: TimelineRecord) =>
+  [hospitalName(hospital), origin === "doctor" && doctor && authorOf(doctor, doctor_of)].filter(Boolean).join(" · ");
 
 function Stay({ of: stay, records, scope }: { of: ChartStay; records: readonly TimelineRecord[]; scope: Scope }) {
   // Whoever comes back from one of its records finds the stay open.

@@ -1,6 +1,9 @@
 // What a doctor's agent remembers of records that it signed: over refusals, other slots, and what release 0.1.0 left.
 #include "core/roles/doctor/records/doctor_deliveries.h"
 
+#include "core/roles/doctor/chart/chart_basis.h"
+#include "core/roles/doctor/records/catalogue_refresh.h"
+#include "core/roles/doctor/records/doctor_restore.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "test/doctor_agent.h"
 
@@ -31,7 +34,8 @@ struct DoctorWritten : DoctorTest {
     return made;
   }
   [[nodiscard]] Bytes32 digest(std::string_view text) const { return record_hash(digest_salt(agent, patient).expose(), as_bytes(text)); }
-  PendingDelivery write(const std::vector<std::string_view>& texts, const std::vector<RecordNote>& notes = {}) {
+  PendingDelivery write(const std::vector<std::string_view>& texts, const std::vector<RecordNote>& notes = {},
+                        const std::optional<EmergencyRoute>& route = {}) {
     std::vector<RecordDraft> drafts;
     std::vector<Bytes32> digests;
     for (const std::string_view text : texts) {
@@ -40,7 +44,7 @@ struct DoctorWritten : DoctorTest {
     }
     ReservedSlot taken = slot();
     return step([&](WriteSet& writes) {
-      PendingDelivery made = sign_delivery(writes, self, patient, std::move(drafts), std::move(taken), now, world.rng, notes);
+      PendingDelivery made = sign_delivery(writes, self, patient, std::move(drafts), std::move(taken), now, world.rng, notes, route);
       remember_signed(writes, self, made, digests);
       return made;
     });
@@ -130,6 +134,47 @@ TEST_F(DoctorWritten, signs_again_under_another_slot_and_the_records_stay_the_sa
   EXPECT_TRUE(verifier.invalid_groups(self.hospital(), groups, world.rng).empty());
   ASSERT_EQ(pending_deliveries(view()).size(), 1U);
   EXPECT_EQ(encode(pending_deliveries(view())[0]), encode(after));
+}
+
+TEST_F(DoctorWritten, a_record_that_goes_to_another_hospital_is_remembered_once) {
+  const Identity first{Role::hospital, {"east"}, 1}, second{Role::hospital, {"west"}, 1};
+  PendingDelivery before = write({"one"}, {}, EmergencyRoute{first});
+  change([&](WriteSet& writes) { note_unanswered(writes, before, true); });
+  EXPECT_TRUE(pending_deliveries(view()).at(0).route.value().is_unanswered);
+
+  ReservedSlot fresh = slot();
+  const PendingDelivery after =
+      step([&](WriteSet& writes) { return reroute(writes, self, before, EmergencyRoute{second}, std::move(fresh), world.rng); });
+  EXPECT_NE(after.deliver.group.group.slot, before.deliver.group.group.slot);
+  med::SignatureVerifier verifier({7}, world.parameters, 16);
+  const std::array groups{after.deliver.group};
+  EXPECT_TRUE(verifier.invalid_groups(second, groups, world.rng).empty());
+  ASSERT_EQ(pending_deliveries(view()).size(), 1U);
+  EXPECT_EQ(encode(pending_deliveries(view())[0].route), encode(std::optional(EmergencyRoute{second})));
+  const auto all = written_for(view(), patient);
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_EQ(all[0].htxm, record_hashes(second, after.deliver.group.group).at(0));
+  EXPECT_EQ(all[0].record.hospital(self.hospital()), second);
+  EXPECT_EQ(view().get(written_digests, digest("one")), all[0].htxm);
+}
+
+TEST_F(DoctorWritten, a_record_at_another_hospital_stays_in_its_authors_chart_without_a_card) {
+  const Identity storing{Role::hospital, {"east"}, 1};
+  const PendingDelivery made = write({"one"}, {}, EmergencyRoute{storing});
+  change([&](WriteSet& writes) { remember_delivered(writes, self, made, {4, 1}); });
+  EXPECT_TRUE(view().get(unpublished_outside, {storing, made.hashes(self).at(0)}));
+  const agent::RightKey key{patient, storing, author_right_id(patient, self.identity())};
+  EXPECT_FALSE(agent::next_query(view().get(agent::reader_rights, key).value(), agent::Extent::everything).shown);
+
+  change([&](WriteSet& writes) {
+    writes.erase(agent::reader_rights, key);
+    writes.erase(agent::reader_rows, {patient, storing, {4, 1}});
+    rebuild_catalogue(writes, self);
+  });
+  const agent::ChartBasis basis = agent::chart_basis(view(), self.hospital(), patient, now);
+  ASSERT_EQ(basis.records.size(), 1U);
+  EXPECT_TRUE(basis.records[0].is_own);
+  EXPECT_EQ(basis.records[0].source().name, "east:4.1");
 }
 
 // Its bytes end with the drafts.
