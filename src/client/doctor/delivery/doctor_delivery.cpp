@@ -371,7 +371,7 @@ std::string record_number(const DoctorSession& session, const Identity& hospital
 Message not_linked_in_words(const DoctorSession& session) {
   return Message(
       "nothing can be stored here, because the patient has not added {0}. Record this in your hospital's own system, or sign again once the patient has added it in their app"_t,
-      {session.display_name(session.self().hospital())});
+      {session.display_name(session.self().hospital()), Message::of(Reject::visit_unknown)});  // The last is only its cause().
 }
 
 Result<roles::Delivered> deliver(DoctorSession& session, roles::PendingDelivery& pending, Delivery which) {

@@ -149,7 +149,11 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   if (!written) {
     // What is signed and waits for the hospital must not be typed again.
     TRY(const auto planned, plan_records(session, patient, sources.records, Repeats::left_out));
-    if (planned.front().before) written = write_records(session, chart, sources.records, Repeats::left_out);
+    if (planned.front().before) {
+      written = write_records(session, chart, sources.records, Repeats::left_out);
+    } else if (written.error().has_cause(Reject::visit_unknown)) {
+      return failure(not_linked_in_words(session));
+    }
   }
   TRY(auto rows, std::move(written));
   add_written(session, chart, std::move(rows), report);
