@@ -364,7 +364,7 @@ void drop_unsent(DoctorSession& session) {
   for (const auto& path : over) std::filesystem::remove_all(path, error);
 }
 
-std::string record_number(const DoctorSession& session, const Identity& hospital, const RecordPlace& place) {
+std::string written_number(const DoctorSession& session, const Identity& hospital, const RecordPlace& place) {
   return (hospital == session.self().hospital() ? "" : hospital.name.value + ":") + to_text(place);
 }
 
@@ -409,7 +409,7 @@ Result<void> deliver_waiting(DoctorSession& session, std::uint64_t most_bytes) {
     }
     for (std::uint32_t i = 0; i < pending.drafts.items.size(); ++i) {
       const std::string title = one_line(pending.drafts.items[i].title.value);
-      const std::string number = record_number(session, pending.hospital(session.self()), {delivered->batch, i + 1});
+      const std::string number = written_number(session, pending.hospital(session.self()), {delivered->batch, i + 1});
       session.tell(Message("{0}  {1} (signed before, and in the chart now)"_t, {number, title}));
     }
   }

@@ -48,7 +48,7 @@ void drop_unsent(DoctorSession& session);
 enum class Delivery : std::uint8_t { first, again };
 
 // Returns "1.2" for a record at the doctor's hospital, and "h1:1.2" for one at another.
-[[nodiscard]] std::string record_number(const DoctorSession& session, const Identity& hospital, const RecordPlace& place);
+[[nodiscard]] std::string written_number(const DoctorSession& session, const Identity& hospital, const RecordPlace& place);
 // Says that the patient has not added the doctor's hospital, and where to record instead.
 [[nodiscard]] Message not_linked_in_words(const DoctorSession& session);
 

@@ -61,7 +61,7 @@ Result<Identity> present_patient(const DoctorSession& session, const CardInput& 
 }
 
 std::string number_or_waiting(const DoctorSession& session, const roles::WrittenRecord& record) {
-  return record.place ? record_number(session, record.hospital(session.self().hospital()), *record.place) : session.say("waits"_t);
+  return record.place ? written_number(session, record.hospital(session.self().hospital()), *record.place) : session.say("waits"_t);
 }
 
 // Says in words what a record has to do with another one; empty when nothing.

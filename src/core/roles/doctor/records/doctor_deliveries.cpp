@@ -11,9 +11,6 @@
 namespace caduceus::roles {
 namespace {
 
-// It has the keys of doctor_deliveries.
-constexpr Table<Bytes32, EmergencyRoute> emergency_routes{doctor_table::emergency_routes};
-
 Bytes32 delivery_key(const DoctorSelf& self, const PendingDelivery& delivery) {
   return group_message(delivery.hospital(self), delivery.deliver.group.group);
 }

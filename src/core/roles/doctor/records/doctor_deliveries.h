@@ -56,6 +56,8 @@ struct PendingDelivery {
 inline constexpr Table<Byte, SlotMark> doctor_slots{doctor_table::doctor_slots};  // one, under 0
 inline constexpr Table<Bytes32, PendingDelivery> doctor_deliveries{doctor_table::doctor_deliveries};  // by what was signed
 
+// It has the keys of doctor_deliveries.
+inline constexpr Table<Bytes32, EmergencyRoute> emergency_routes{doctor_table::emergency_routes};
 // By hospital and htxM: when a record was written that another hospital stores, until it is final on MED.
 inline constexpr Table<std::pair<Identity, TransactionHash>, Time> unpublished_outside{doctor_table::unpublished_outside};
 
