@@ -6,24 +6,35 @@
 
 namespace caduceus {
 
-Result<void> find_added_hospitals(DoctorSession& session, const roles::EmergencyCase& opened) {
-  const auto known = session.step().get(roles::agent::case_keys, roles::agent::right_id_of(opened));
-  if (!known || known->awaited.items.empty()) return {};
-  const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(session.step(), opened);
-  if (!rights.empty() && std::ranges::all_of(rights, &roles::agent::Right::has_ended)) return {};
-  const std::vector<roles::agent::AwaitedEntry>& awaited = known->awaited.items;
-  std::vector<Bytes> keys;
-  keys.reserve(awaited.size());
-  for (const roles::agent::AwaitedEntry& one : awaited)
-    keys.push_back(med::StateKey::storage(med::emr_index_name, med::index_entry_key(opened.account.name.value, one.id)));
-  const auto values = session.med().states(keys);
-  if (!values) return {};
+namespace {
+
+// Asks MED once, however many cases there are, because a new emergency may have to wait for this.
+Result<void> find_awaited_entries(DoctorSession& session, std::span<const roles::EmergencyCase> cases) {
   roles::WriteSet step = session.step();
-  for (std::size_t i = 0; i < awaited.size(); ++i) {
+  std::vector<std::pair<TransactionHash, Identity>> awaited;
+  std::vector<Bytes> keys;
+  for (const roles::EmergencyCase& opened : cases) {
+    const auto known = step.get(roles::agent::case_keys, roles::agent::right_id_of(opened));
+    const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(step, opened);
+    if (!known || (!rights.empty() && std::ranges::all_of(rights, &roles::agent::Right::has_ended))) continue;
+    for (const roles::agent::AwaitedEntry& one : known->awaited.items) {
+      awaited.emplace_back(opened.htxu(), one.hospital);
+      keys.push_back(med::StateKey::storage(med::emr_index_name, med::index_entry_key(opened.account.name.value, one.id)));
+    }
+  }
+  if (keys.empty()) return {};
+  const auto values = session.med().states(keys);
+  for (std::size_t i = 0; values && i < awaited.size(); ++i) {
     if (const auto sealed = decode<SealedEntry>(values->at(i).value_or(Bytes())))
-      roles::agent::add_awaited(step, opened.htxu(), awaited[i].hospital, *sealed);
+      roles::agent::add_awaited(step, awaited[i].first, awaited[i].second, *sealed);
   }
   return step.writes().empty() ? Result<void>() : session.write(step);
+}
+
+}  // namespace
+
+Result<void> find_added_hospitals(DoctorSession& session, const roles::EmergencyCase& opened) {
+  return find_awaited_entries(session, {&opened, 1});
 }
 
 HomeNotice::HomeNotice(roles::CatalogueRequester requester, const Identity& home)
@@ -64,16 +75,17 @@ Result<void> HomeNotice::finish(DoctorSession& session) const {
 }
 
 Result<void> tend_cases(DoctorSession& session, const std::optional<Identity>& patient) {
-  for (const roles::EmergencyCase& opened : roles::open_cases(session.step())) {
-    if ((patient && opened.patient != *patient) || opened.until() <= session.now()) continue;
+  std::vector<roles::EmergencyCase> cases = roles::open_cases(session.step());
+  std::erase_if(cases,
+                [&](const roles::EmergencyCase& one) { return (patient && one.patient != *patient) || one.until() <= session.now(); });
+  for (const roles::EmergencyCase& opened : cases) {
     const bool is_home_silent = session.hospitals().silent().at(session.now()).contains(opened.terms.hospital);
     if (auto notice = is_home_silent ? std::nullopt : HomeNotice::of(session, opened)) {
       notice->send(session.hospitals());
       TRY_VOID(notice->finish(session));
     }
-    TRY_VOID(find_added_hospitals(session, opened));
   }
-  return {};
+  return find_awaited_entries(session, cases);
 }
 
 }  // namespace caduceus
