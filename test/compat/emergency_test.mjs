@@ -83,6 +83,7 @@ async function oldMembersLeaveABarUnconfirmed() {
   await today.send('h2', allergy(eva, 'Latex'));
   await today.giveCard(eva);
   const { id } = await today.unlock(reportedDoctor, eva);
+  await newApp('sync');
   const { bar } = await newApp('dispute', id, '--words', 'I was awake.');
   assert.deepEqual([bar.doctor, bar.unconfirmed], ['dr-lee.h1', ['h1', 'h3', 'h4']]);
 }

@@ -152,7 +152,7 @@ async function fifthHospital() {
   await net.of('h5', ...enrol);
   await net.of('h5', ...net.registering);
   const applied = await net.applyEnrolled('h5');
-  await net.admit('h1', 'h5', applied);
+  await net.approve('h1', 'h5', applied);
   for (const member of ['h2', 'h3']) await net.of(member, ...admit, applied);
   await eventually('h5 has shares', async () => (await net.of('h5', 'hospital', 'shares')).holders.includes('h5'));
   await net.of('bea', 'patient', 'start', await net.invite('h5', 'bea', 'patient'));

@@ -86,7 +86,7 @@ async function grow() {
   const fingerprint = await net.apply('h5');
   const application = ['hospital', 'admit', '--application', net.path('h5.application')];
   refused(await net.attemptOf('h1', ...application, '--fingerprint', '0000 0000 0000 0000 0000 0000 0000 0000'), /does not match/);
-  for (const member of ['h1', 'h2']) await net.admit(member, 'h5', fingerprint);
+  for (const member of ['h1', 'h2']) await net.approve(member, 'h5', fingerprint);
   await catchUp('h3', 'h2');
   const { epoch, motions } = await net.membersAt('h3');
   expect(epoch === 0 && motions.length === 1 && motions[0].approvers.join() === 'h1,h2', JSON.stringify(motions));

@@ -51,7 +51,7 @@ export class DevnetWithNewcomers extends Devnet {
     await this.start(name);
     return fingerprint;
   }
-  admit(member, name, fingerprint) {
+  approve(member, name, fingerprint) {
     return this.of(member, 'hospital', 'admit', '--application', this.path(`${name}.application`), '--fingerprint', fingerprint);
   }
   // The members approve one after the other, until they are a quorum. Then the newcomer's node takes its seat by itself.
@@ -59,7 +59,7 @@ export class DevnetWithNewcomers extends Devnet {
     const { quorum } = await eventually(`${members[0]} answers`, () => this.membersAt(members[0]));
     await this.enrolByMembers(name, members.slice(0, quorum));
     const fingerprint = await this.applyEnrolled(name);
-    for (const member of members.slice(0, quorum)) await eventually(`${member} approves of ${name}`, () => this.admit(member, name, fingerprint));
+    for (const member of members.slice(0, quorum)) await eventually(`${member} approves of ${name}`, () => this.approve(member, name, fingerprint));
     await eventually(`${name} votes`, async () => (await this.membersAt(name)).votes);
     await eventually(`${name} has an account`, () => this.register(name));
   }

@@ -38,9 +38,12 @@ async function findingComesHome(given, doctor) {
     await app(who, 'sync');
     expectFindings(await app(who, 'summary'));
   });
-  const { hospital, doctor: author } = (await app(who, 'records')).records.find(({ title }) => title.includes('Iohexol'));
-  assert.equal(hospital, 'h1');
-  assert.match(author, new RegExp(`${doctor}\\.${net.hospitalOf(doctor)}`));
+  const written = (await app(who, 'records')).records.filter(({ origin }) => origin === 'doctor');
+  assert.equal(written.length, 2);
+  for (const row of written) {
+    assert.deepEqual([row.hospital, row.doctor_of ?? row.hospital], ['h1', net.hospitalOf(doctor)]);
+    assert.match(row.doctor, new RegExp(doctor));
+  }
 }
 
 const anOutsideDoctorsFindingComesHome = () => findingComesHome('Ana', okafor);
@@ -183,6 +186,7 @@ async function aReportEndsTheAccess() {
   const handedOver = new Emergency(net, 'roy', (await soon('the colleague accepts', accept)).case);
   for (const access of [reported, handedOver]) assert.deepEqual(namesOf((await access.chart()).allergies), ['Penicillin']);
 
+  await app(eva, 'sync');
   await app(eva, 'dispute', reported.id, '--words', 'I was awake.');
   await net.send('h1', diagnosis(eva, 'Chlamydia infection', restricted), medicine(eva, 'Doxycycline'));
   const expectNothingMore = async () => {
