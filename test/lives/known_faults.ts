@@ -199,6 +199,22 @@ export const knownFaults: KnownFault[] = [
     example: 'join; firstCard; emergency by=staff-h1; report words=text; restoreAccess; answerReport',
   },
   {
+    id: 'withdrawn-upload-unnamed',
+    what: 'After the front desk has restored access, the history lacks the emergency read of a document that the patient had withdrawn.',
+    patterns: {
+      'not in history': about(
+        ({ id, author, erasure }, sighting) =>
+          author === 'patient' &&
+          erasure &&
+          stepsOf(sighting, 'withdrawUpload').some(
+            (withdrawal) =>
+              withdrawal.args.fact === id && stepsOf(sighting, 'restoreAccess', 'comeOfAge').some((step) => step.id > withdrawal.id),
+          ),
+      ),
+    },
+    example: 'join; upload; firstCard; emergency by=staff-h4; withdrawUpload; restoreAccess',
+  },
+  {
     id: 'card-details-lost',
     what: "New keys drop the emergency card's details.",
     patterns: {
