@@ -22,8 +22,8 @@ const usage = `Usage: ./dev bench excerpts [OPTIONS]
   --rounds N         for each median [3]
 docs/reference/measurements.md says what each row means.`;
 
-// A hospital gathers a patient's changes for 20 seconds before it looks at their excerpt.
-const restMs = 24_000;
+// A hospital looks at a changed patient's excerpt within its interval of publishing, which is one second in a devnet.
+const restMs = 5000;
 
 function readOptions(args) {
   const text = (value) => ({ type: "string", default: value });
