@@ -220,6 +220,7 @@ caduceus_test(records CHEAP_ARGON2
           hospital/state/callers_test.cpp hospital/records/choices_test.cpp hospital/state/endings_test.cpp hospital/records/renewals_test.cpp
           hospital/lifecycle/migrations_test.cpp hospital/restore/mirrored_files_test.cpp
           hospital/records/record_publisher_test.cpp hospital/record_server_test.cpp hospital/records/blob_repair_test.cpp hospital/state/record_store_test.cpp hospital/records/record_streams_test.cpp
+          hospital/emergency/excerpt_writer_test.cpp
           hospital/emergency/excerpt_answers_test.cpp hospital/emergency/excerpt_copies_test.cpp hospital/restore/excerpt_succession_test.cpp
           hospital/emergency/lookups_test.cpp hospital/records/pages_test.cpp hospital/records/long_value_mover_test.cpp hospital/state/blob_guard_test.cpp
           hospital/emergency/record_vault_test.cpp hospital/emergency/keyslot_changes_test.cpp hospital/patients/record_visits_test.cpp ${CMAKE_SOURCE_DIR}/test/node/record_store_cases.cpp

@@ -34,6 +34,7 @@ class ExcerptWorld : public testing::Test {
     std::function<void(roles::ListedChange&)> alter_change;  // in each answer to a holder
 
     std::optional<Time> newest_sblock;  // of a node that is catching up
+    med::KeyslotNews keyslot_news;
     std::size_t writes = 0;  // that changed anything
     std::size_t changes_sent = 0;
 
@@ -160,6 +161,7 @@ class ExcerptWorld : public testing::Test {
     [[nodiscard]] std::vector<Bytes32> keyslots_of(const Identity& /*account*/) const override {
       return believed_keyslots.value_or(std::vector{all_.slot_});
     }
+    [[nodiscard]] med::KeyslotNews take_keyslot_news() override { return std::exchange(keyslot_news, {}); }
     [[nodiscard]] bool is_spent(const Identity& /*signer*/, const Slot& /*slot*/) const override { return false; }
     [[nodiscard]] std::optional<Slot> newest_slot(const Identity& /*signer*/, std::uint8_t /*device*/, Epoch /*from*/) const override {
       return std::nullopt;

@@ -8,6 +8,6 @@ caduceus_library(med
 
 caduceus_test(med
   SOURCES anchored_client_test.cpp chain_test.cpp emr_index_test.cpp header_tree_property_test.cpp header_tree_test.cpp
-          light_client_test.cpp mempool_test.cpp node_items_test.cpp node_sup_test.cpp node_test.cpp pow_test.cpp receipt_test.cpp
+          keyslot_news_test.cpp light_client_test.cpp mempool_test.cpp node_items_test.cpp node_sup_test.cpp node_test.cpp pow_test.cpp receipt_test.cpp
           signing_test.cpp state_test.cpp strangers_test.cpp sync_test.cpp
   USES med attacks sup_world nlohmann_json::nlohmann_json)
