@@ -4,6 +4,7 @@
 #include "core/roles/patient/audit/patient_news.h"
 #include "core/roles/patient/records/earlier_logs.h"
 #include "core/roles/patient/shared_tables.h"
+#include "test/counting_tables.h"
 #include "test/patient_wallet.h"
 
 namespace caduceus::roles::patient {
@@ -86,6 +87,24 @@ TEST_F(PatientBarsTest, a_member_is_told_again_after_a_minute_of_silence_and_aft
   lift_bar(wallet, doctor_id.name, start);
   EXPECT_TRUE(are_bars_due(wallet, hospital_id, start, false));
   EXPECT_FALSE(are_bars_due(wallet, hospital_id, start + (32 * a_day), true));
+}
+
+TEST_F(PatientBarsTest, a_round_without_news_does_not_read_the_history) {
+  report_at(start, unlock_at(start, doctor_id));
+  confirm(hospital_id, start);
+  const auto rows_read_with = [&](std::uint64_t unlocks) {
+    for (std::uint64_t i = 1; i <= unlocks; ++i) unlock_at(start + i, doctor_id);
+    MemoryTables stored;
+    stored.apply(wallet);
+    const CountingTables counted(stored);
+    WriteSet round(counted);
+    EXPECT_FALSE(are_bars_due(round, hospital_id, start, true));
+    adopt_bars(round, start);
+    EXPECT_TRUE(round.writes().empty());
+    return counted.reads();
+  };
+  const std::size_t few = rows_read_with(10);
+  EXPECT_EQ(rows_read_with(100), few);
 }
 
 TEST_F(PatientBarsTest, only_a_later_report_undoes_a_lifting) {
