@@ -248,7 +248,7 @@ constexpr auto refusal_sentences = std::to_array<RefusalWords>({
     {"index_version", changed_meanwhile},
     {"index_entry_unknown", changed_meanwhile},
     {"call_number", changed_meanwhile},
-    {"index_limit", "the emergency index is full: publish fewer records or keywords"_t},
+    {"index_limit", "the emergency index is full: publish fewer records"_t},
     {"index_holders", "from 1 to 16 hospitals can keep an emergency key: name each of them once"_t},
 
     // Disputes.
