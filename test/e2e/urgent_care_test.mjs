@@ -138,6 +138,82 @@ async function aSilentHospitalGivesTheSameUrgentLines() {
   });
 }
 
+const emergencyStep = (doctor, step, ...args) => net.of(doctor, 'doctor', 'emergency', step, ...args, '--lang', 'en');
+const storedChart = async (doctor, id) => (await net.of(doctor, 'doctor', 'chart', '--case', id, '--offline', '--lang', 'en')).summary;
+
+async function handOver(access, colleague) {
+  const to = `${colleague}.${net.hospitalOf(access.doctor)}`;
+  const { handover } = await emergencyStep(access.doctor, 'hand-over', '--case', access.id, '--to', to);
+  const accepted = await soon('the colleague accepts', () => emergencyStep(colleague, 'accept', '--handover', handover, ...net.withPin));
+  return new Emergency(net, colleague, accepted.case);
+}
+
+async function aColleagueOpensTheExcerpt() {
+  const una = await patientWhoseCareHasChanged('Una', 'h2');
+  await net.hire('sam', 'h4');
+  await untilExcerptsAreHeld(net, 'h2');
+  await net.whileOff('h2', async () => {
+    const chart = await (await handOver(await net.unlock(okafor, una), 'sam')).chart();
+    expectChangedCare(chart);
+    assert.equal(sourceOf(chart, 'h2').reason, 'excerpt_only');
+  });
+}
+
+async function theFirstPageDoesNotWaitForAHospitalThatHangs() {
+  const pia = await patientWhoseCareHasChanged('Pia', 'h2');
+  await untilExcerptsAreHeld(net, 'h2');
+  const { pid } = net.daemon('h2');
+  const card = ['--card', net.path(`${pia.wallet}.card`), '--reason', 'unconscious', ...net.withPin];
+  process.kill(pid, 'SIGSTOP');
+  let id;
+  try {
+    await net.untilCommitted(['h1', 'h3', 'h4']);
+    id = (await emergencyStep(okafor, 'open', ...card, '--page')).case;
+    const page = await emergencyStep(okafor, 'read', '--case', id, '--page', '--out', net.path('first-page'), ...net.withPin);
+    // It has needed no read request, and has asked h2 for nothing.
+    assert.deepEqual([page.htxu, page.missing], [[], []]);
+    expectChangedCare(await storedChart(okafor, id));
+  } finally {
+    process.kill(pid, 'SIGCONT');
+  }
+  await net.untilCommitted(['h2']);
+  await soon("h2's own list replaces the excerpt", async () => {
+    const chart = await new Emergency(net, okafor, id).chart();
+    expectChangedCare(chart);
+    assert.equal(sourceOf(chart, 'h2').state, 'current');
+  });
+}
+
+async function aHospitalThatStopsAfterItsListStillGivesItsUrgentRecords() {
+  const kai = await patientWhoseCareHasChanged('Kai', 'h2');
+  await untilExcerptsAreHeld(net, 'h2');
+  const { id } = await net.unlock(okafor, kai);
+  await net.whileOff('h2', async () => {
+    await net.attemptOf(okafor, 'doctor', 'emergency', 'read', '--case', id, '--all', '--out', net.path('after-list'), ...net.withPin);
+    const chart = await storedChart(okafor, id);
+    expectChangedCare(chart);
+    assert(!chart.is_complete);
+  });
+}
+
+async function anOpenEmergencyReadsAnAddedHospital() {
+  const noa = await net.admit('Noa', 'h1');
+  await net.send('h1', medicine(noa, 'Rivaroxaban'));
+  await net.giveCard(noa);
+  await net.hire('ali', 'h4');
+  const access = await net.unlock(okafor, noa);
+  const handedOver = await handOver(access, 'ali');
+  await net.addHospital(noa, 'h2');
+  await net.send('h2', allergy(noa, 'Iohexol'));
+  await net.untilIndexIsWritten(noa);
+  await soon('the chart has the added hospital', async () => {
+    const chart = await access.chart();
+    assert.deepEqual([namesOf(chart.allergies), sourceOf(chart, 'h2')?.state], [['Iohexol'], 'current']);
+  });
+  const chart = await handedOver.chart();
+  assert.deepEqual([namesOf(chart.medicines), sourceOf(chart, 'h2')?.reason], [['Rivaroxaban'], 'not_listed']);
+}
+
 async function aMonthOfSilenceDropsNoExcerpt() {
   const ivo = await patientWhoseCareHasChanged('Ivo', 'h2');
   await untilExcerptsAreHeld(net, 'h2');
@@ -259,6 +335,10 @@ const steps = {
   aRecordThatIsHiddenAtOnceIsNeverNamed,
   aRecordThatIsStillInTheIndexIsNotNamed,
   aSilentHospitalGivesTheSameUrgentLines,
+  aColleagueOpensTheExcerpt,
+  theFirstPageDoesNotWaitForAHospitalThatHangs,
+  aHospitalThatStopsAfterItsListStillGivesItsUrgentRecords,
+  anOpenEmergencyReadsAnAddedHospital,
   failedFingersNeverLockOutTheCard,
   aReportEndsTheAccess,
   careBeforeALinkIsAGap,
