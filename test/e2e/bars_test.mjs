@@ -2,7 +2,7 @@
 // gives each later unlock a notice of its own, and shows the excerpts that a doctor has read.
 //   node bars_test.mjs BUILD [FOLDER]    screenshots go to the folder; LOCALE=zh-CN runs the app in Chinese
 import assert from 'node:assert/strict';
-import { cpSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
@@ -26,6 +26,11 @@ async function admitWithCard(given) {
   await net.send('h1', allergy(who, 'Penicillin'));
   await net.giveCard(who);
   return who;
+}
+
+async function makeCard({ wallet }) {
+  await app(wallet, 'emergency', 'card', '--out', net.path(`${wallet}.card`));
+  await eventually('the card is active', async () => !(await app(wallet, 'sync')).locks_pending, { patience: 60_000 });
 }
 
 async function unlockAndSee(doctor, who) {
@@ -53,7 +58,8 @@ async function aBarIsUnconfirmedUntilEveryMemberHasIt(eva) {
 }
 
 async function anotherDeviceLiftsItAndTheNextUnlockCanBeReported(eva) {
-  const code = net.file('eva.code', (await app(eva.wallet, 'recovery')).code);
+  const code = net.path('eva.code');
+  writeFileSync(code, (await app(eva.wallet, 'recovery')).code, { mode: 0o600 });
   await app('tablet', 'recover', '--code-file', code, '--at', net.network.hospitals.h1.records);
   await eventually('the tablet has the bar', async () => (await app('tablet', 'sync')).bars.length > 0);
   assert.deepEqual(briefly([await app('tablet', 'lift-bar', chensAccount)]), [{ ...confirmedBar, lifted: true }]);
@@ -78,7 +84,7 @@ async function newKeysKeepABar(eva) {
   cpSync(net.path(eva.wallet), net.path('eva-old'), { recursive: true });
   const { identity } = await app('eva-2', 'replace-keys', '--old', net.path('eva-old'));
   const second = { wallet: 'eva-2' };
-  await net.giveCard(second);
+  await makeCard(second);
   assert.deepEqual(briefly((await app(second.wallet, 'sync')).bars), [confirmedBar]);
   await expectBarred(second);
 
@@ -86,7 +92,7 @@ async function newKeysKeepABar(eva) {
   const { invitation } = await net.of('h1', 'hospital', 'invite', '--role', 'patient', '--patient', identity, '--reason', 'passport shown');
   const third = { wallet: 'eva-3' };
   await app(third.wallet, 'start', invitation);
-  await net.giveCard(third);
+  await makeCard(third);
   assert.deepEqual(briefly((await app(third.wallet, 'sync')).bars), [confirmedBar]);
   await expectBarred(third);
   await app(third.wallet, 'lift-bar', '--doctor', chensAccount);

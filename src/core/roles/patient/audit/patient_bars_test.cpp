@@ -20,12 +20,9 @@ struct PatientBarsTest : PatientTest {
     return hash_of(terms);
   }
   void report_at(Time time, const TransactionHash& htxu) {
-    HeldDispute dispute;
-    dispute.transaction.terms = {self.identity(), htxu, {}, time};
-    dispute.words = {"I was awake."};
-    dispute.hospital = hospital_id;
-    dispute.committed = sup::Committed{Height(4), time};
-    wallet.put(disputes, htxu, dispute);
+    const AggregateKey account = extract_aggregate_key(world.secrets.aggregate, {Role::patient_med, {std::string(64, 'a')}, 1});
+    must(begin_dispute(wallet, NetworkId{1}, account, htxu, "I was awake.", time, world.rng));
+    dispute_committed(wallet, htxu, {Height(4), time});
     bar_reported_doctor(wallet, htxu);
   }
   void confirm(const Identity& member, Time time) {
