@@ -105,7 +105,7 @@ struct CatalogueTables {
     EmergencyRight shown{{}, {}, handover};
     shown.request.scope = {patient, hospital, {}, {}};
     shown.request.licence.licence = licence;
-    admit_emergency(step, shown, {slots[0], now + day}, now);
+    admit_emergency(step, shown, {slots[0], now + day, licence.doctor}, now);
     right = emergency_right_id(patient, {});
     cursor = {};
   }

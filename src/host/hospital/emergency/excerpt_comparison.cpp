@@ -33,7 +33,7 @@ void ExcerptComparison::scan(std::uint64_t run, const Bytes& from) {
       return false;
     }
     if (const Bytes32 turn = mac(order_, {key}); !last_turn_ || turn > *last_turn_) next_.emplace(turn, decode<Identity>(key).value());
-    if (next_.size() > most_at_once) {
+    if (next_.size() > most_at_once_) {
       next_.erase(std::prev(next_.end()));
       has_more_ = true;
     }

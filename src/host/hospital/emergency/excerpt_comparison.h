@@ -11,11 +11,9 @@ namespace caduceus {
 
 class ExcerptComparison {
  public:
-  // One pass over the links finds so many patients, which bounds the memory.
-  static constexpr std::size_t most_at_once = 1U << 16U;
-
-  // REQUIRES: both outlive it.
-  ExcerptComparison(RecordContext& context, ExcerptUpdates& updates) : context_(context), updates_(updates) {}
+  // One pass over the links finds the next `most_at_once` patients, which bounds the memory. REQUIRES: both outlive it.
+  ExcerptComparison(RecordContext& context, ExcerptUpdates& updates, std::size_t most_at_once = 1U << 16U)
+      : context_(context), updates_(updates), most_at_once_(most_at_once) {}
 
   // Begins from the start, also if a comparison is under way.
   void begin();
@@ -28,6 +26,7 @@ class ExcerptComparison {
 
   RecordContext& context_;
   ExcerptUpdates& updates_;
+  std::size_t most_at_once_;
   std::uint64_t run_ = 0;  // counts the comparisons, so that the steps of an abandoned one end
   bool is_running_ = false;
   SecretKey order_;  // a patient's turn is a MAC under this key

@@ -183,7 +183,7 @@ TEST_F(excerpt_writer, after_an_upgrade_all_patients_get_excerpts_in_an_order_th
 
 TEST_F(excerpt_writer, a_comparison_of_several_passes_reaches_every_patient) {
   h(1).believed_keyslots.emplace();
-  const std::size_t added = add_patients(ExcerptComparison::most_at_once + 100).size();
+  const std::size_t added = add_patients((1U << 16U) + 100).size();
   pass(one_second);
   std::size_t indexed = 0;
   h(1).use_tables([&](roles::WriteSet& tables) {
