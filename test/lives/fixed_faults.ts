@@ -17,10 +17,11 @@ export const fixedFaults: Record<string, string> = {
     'join; firstCard; emergency by=staff-h4; addHospital at=h2 how=desk; feed at=h2 via=put kind=allergy label=none',
   'The emergency index does not name a record that the patient has hidden.':
     'join; feed via=put kind=problem label=none; firstCard; hide app=closes; emergency by=staff-h4',
-  'The emergency index does not name a record that is hidden for erasure.':
-    'join; feed via=put kind=allergy label=none; firstCard; erase by=clerk; emergency by=staff-h4',
-  'An excerpt has nothing that is hidden, or hidden for erasure.': `join; feed via=put kind=allergy label=none;
-    feed via=put kind=medicine label=none; firstCard; hide fact=2; erase record=3 by=clerk; down at=h1; emergency by=staff-h4; up at=h1`,
+  'The emergency index does not name a record that is erased.':
+    'join; feed via=put kind=allergy label=none; firstCard app=closes; erase by=operator; emergency by=staff-h4',
+  'An excerpt has nothing that is hidden, erased or waits for erasure.': `join; feed via=put kind=allergy label=none;
+    feed via=put kind=medicine label=none; feed via=put kind=allergy label=none; firstCard; hide fact=2; erase record=3 by=clerk;
+    erase record=4 by=operator; down at=h1; emergency by=staff-h4; up at=h1`,
 
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;

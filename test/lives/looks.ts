@@ -94,7 +94,7 @@ export class Looks {
     const loaded = this.loaded.get(emergency) ?? new Set();
     this.loaded.set(emergency, loaded);
     const { report: list } = await agent.try('doctor emergency-refresh', access);
-    const unread = list?.entries.filter(({ htxm, hospital }) => !loaded.has(htxm) && hospital !== this.truth.down) ?? [];
+    const unread = list?.entries.filter(({ htxm }) => !loaded.has(htxm)) ?? [];
     if (unread.length === 0) return;
     const [out, records] = [family.newFile('emergency'), unread.map(({ hospital, place }) => `${hospital}:${place}`)];
     const { report } = await agent.try('doctor emergency-read', { ...access, records, out, pin: family.pin });

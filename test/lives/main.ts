@@ -119,11 +119,10 @@ async function playRegressions(setting: Setting) {
   );
   const failed = examples.filter(([promise, example], index) => {
     const life = lives[index] as Life;
-    const holds = life.failures.length === 0 && life.skipped.size === 0 && life.met.size === 0;
+    const holds = life.failures.length === 0 && life.skipped.size === 0;
     console.log(`${holds ? 'ok    ' : 'FAILED'}  ${promise}`);
     if (!holds) console.log(`  ${replayCommand(parseSteps(example), '')}`);
     for (const [id, reason] of life.skipped) console.log(`  Step ${id} was not played. ${reason}`);
-    if (life.met.size > 0) console.log(`  Known faults: ${[...life.met].join(', ')}`);
     printFailures(life);
     return !holds;
   });

@@ -9,7 +9,16 @@ import { type Doctor, days, type Hospital, hospitals, isUrgent, type Person, sto
 export type InEachLife = (work: (family: Family) => Promise<unknown>) => Promise<unknown>;
 
 /** These lives have many urgent facts at several hospitals, and much that changes what an emergency may see. */
-export const outageWeights: Weights = { feeds: 1.5, emergencies: 1.5, consents: 0.15, addHospital: 2, firstCard: 2, erase: 1.5 };
+export const outageWeights: Weights = {
+  feed: 3,
+  write: 1.5,
+  feedStop: 2,
+  emergencies: 1.3,
+  consents: 0.15,
+  staff: 0.7,
+  erase: 2,
+  addHospital: 2,
+};
 
 /** Leaves out the events that open an app. */
 export const weightsWhileClosed: Weights = { identity: 0, withdrawCarer: 0 };

@@ -328,11 +328,18 @@ export class Truth {
     });
     return best([own, ...verdicts]);
   }
-  /** A chart names an erased record as missing, if the patient's consent covers it. */
+  /**
+   * A chart names an erased record as missing, if the patient's consent covers it. An emergency does so only while the order to erase
+   * it can still be undone (docs/reference/safety.md).
+   */
   mayLearnNameOf(doctor: Doctor, record: MedicalRecord) {
-    const covers = (consent: Consent) => this.chosen(consent, record) !== 'never';
+    const { erasure, fact } = record;
+    if (!erasure || !this.isInStanding(doctor)) return false;
+    const isCovered = (consent: Consent) => !record.isConfidential && this.chosen(consent, record) !== 'never';
+    const wouldBeShown = (emergency: Emergency) => this.inEmergency(emergency, { ...record, erasure: undefined }) !== 'never';
+    const isPending = erasure.byClerk && this.day < erasure.day + days.undo;
     return (
-      record.erasure && !record.isConfidential && this.isInStanding(doctor) && this.consentsOf(doctor, record.fact.person).some(covers)
+      this.consentsOf(doctor, fact.person).some(isCovered) || (isPending && this.emergenciesOf(doctor, fact.person).some(wouldBeShown))
     );
   }
   rightsOf(doctor: Doctor, person: Person): (Consent | Emergency)[] {

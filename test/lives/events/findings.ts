@@ -12,9 +12,9 @@ const runningStores = ({ truth }: Family, person: Person) => truth.storingHospit
 
 /** The record is stored at once at a hospital that the output names. If none of them runs, it waits, and its author is told. */
 async function noteWritten(family: Family, record: MedicalRecord, answer: Answer<`doctor ${'allergy' | 'prescribe' | 'note' | 'stop'}`>) {
-  if (!answer.isDone) throw new Refused(answer);
   const [stores, named] = [runningStores(family, record.fact.person), answer.report?.records[0]?.hospital];
   const say = (what: string) => family.violations.push({ rule: 'not done', what, record, command: answer.command });
+  if (!answer.isDone && stores.length > 0) throw new Refused(answer);
   const hospital = stores.find((one) => one === named);
   if (hospital) {
     record.hospital = hospital;
