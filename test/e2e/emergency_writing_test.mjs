@@ -53,7 +53,7 @@ async function aFollowingConsentGetsTheFinding() {
   const who = await net.admit('Ivo', 'h1');
   await net.send('h1', allergy(who, 'Penicillin'));
   await net.giveCard(who);
-  await consent(net, garcia, who.wallet, { topics: 'allergies' });
+  await consent(net, garcia, who.wallet, { options: ['--follow'] });
   await net.unlock(okafor, who);
   await about(who, okafor)('allergy', '--substance', 'Iohexol');
   await soon('the consent brings it', async () => {
