@@ -55,6 +55,7 @@ TEST_F(excerpt_succession, a_successor_erases_from_an_excerpt) {
   EXPECT_EQ(excerpt.left_out, 0U);
   EXPECT_EQ(std::ranges::count(excerpt.page.items.items, roles::ItemState::erased, &roles::CatalogueItem::state), 1);
   EXPECT_EQ(as_text(encode_secret(excerpt).expose()).find("Latex"), std::string_view::npos);
+  pass(60 * one_second);  // The reads go into the audit log's index.
   const std::size_t writes = h(4).writes + h(2).writes;
   pass(60 * one_second);
   EXPECT_EQ(h(4).writes + h(2).writes, writes);

@@ -279,7 +279,7 @@ Result<std::optional<SecretBytes>> RecordStore::open_opaque(const store::BlobId&
     return std::optional(*std::move(opened));
   }
   if (!own) return tl::unexpected(own.error());
-  std::clog << "ALARM: blob " + to_hex(id) + " is lost or damaged: it held a keyslot, a message or a recovery backup\n";
+  std::clog << "ALARM: blob " + to_hex(id) + " is lost or damaged: it held a keyslot, a message, an excerpt or a recovery backup\n";
   return std::nullopt;
 }
 
