@@ -133,7 +133,10 @@ export const { say, tell, table } = wordsOf({
   ],
   author_of: ["{doctor} of {hospital}", "{hospital}的{doctor}"],
   discard_record: ["Discard the record", "放弃这份病历"],
-  discard_waiting: ["No hospital has stored this yet. It will be deleted, with anything that you signed together with it.", "还没有医院保存这份病历。它和同时签名的其他病历都将被删除。"],
+  discard_waiting: [
+    "No hospital has stored this yet. It will be deleted, with anything that you signed together with it.",
+    "还没有医院保存这份病历。它和同时签名的其他病历都将被删除。",
+  ],
   cannot_store: ["Nothing can be stored here", "这里无法保存任何内容"],
   cannot_store_why: [
     "The patient has not added {hospital}. Record this in your hospital's own system. You can sign here once the patient has added the hospital in their app.",

@@ -61,7 +61,9 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
             <Button onPress={() => setWithdrawing(true)}>{sayDoctor("withdraw")}</Button>
           </div>
         )}
-        {record.is_own && !record.is_delivered && "case" in scope.input && <DiscardWaiting patient={scope.patient} record={record.record} />}
+        {record.is_own && !record.is_delivered && "case" in scope.input && (
+          <DiscardWaiting patient={scope.patient} record={record.record} />
+        )}
       </div>
       <p class="quiet">
         {[originOf(record), record.written && sayDoctor("written_at", { time: formatTime(record.written) }), checked]
