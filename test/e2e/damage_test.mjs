@@ -7,6 +7,7 @@ import { fetch as fetchGrant, share } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { untilExcerptsAreHeld } from './excerpts.mjs';
 import { Agent } from './fhir/agent.mjs';
 import { untilPublished } from './notes.mjs';
 
@@ -19,7 +20,7 @@ const author = (...args) => net.of('dr-chen', 'doctor', ...args, ...patient);
 const warnings = async () => (await hospital('status')).warnings.join('\n');
 const get = async (path) => (await (await fetch(`http://127.0.0.1:${net.port + 48}${path}`)).text()).trim();
 const untilReadiness = (state) => eventually(`h2 says ${state}`, async () => (await get('/readyz')) === state);
-const lines = (section) => section.map((one) => [one.name, one.certainty === 'unconfirmed']);
+const urgentNames = ({ allergies, medicines }) => [allergies, medicines].map((section) => section.map((one) => one.name));
 const reasons = (reading) => reading.missing.map((one) => one.reason);
 const notes = {};
 let grant;
@@ -84,9 +85,10 @@ async function prepare() {
 }
 
 async function hospitalIsOff() {
+  await untilExcerptsAreHeld(net, 'h2');
   await net.daemon('h2').stop();
   const seen = await emergency('dr-garcia');
-  assert.deepEqual([lines(seen.summary.allergies), lines(seen.summary.medicines)], [[['Penicillin', true]], [['Digoxin', true]]]);
+  assert.deepEqual(urgentNames(seen.summary), [['Penicillin'], ['Digoxin']]);
   const { out } = await run(net.program, [
     'doctor',
     'chart',
@@ -97,7 +99,8 @@ async function hospitalIsOff() {
     ...net.words,
     ...english,
   ]);
-  assert.match(out, /^Allergies\n.*Penicillin.*unconfirmed.*\nMedicines\n.*Digoxin.*unconfirmed/m);
+  assert.match(out, /^Allergies\n.*Penicillin.*\nMedicines\n.*Digoxin/m);
+  assert.match(out, /Only the urgent records of .* are here/);
   const open = ['emergency', 'open', '--card', net.path('card'), '--reason', '1', ...net.withPin, ...english];
   assert.match((await net.attemptOf('dr-chen', 'doctor', ...open)).err, /call a doctor at another member hospital/);
 }
@@ -108,7 +111,7 @@ async function damageWithoutBackup() {
   const fetched = (await fetchGrant(net, singleUse, { who: 'dr-garcia' })).json;
   assert.deepEqual([fetched.records.length, reasons(fetched)], [4, ['record_damaged']]);
   const seen = await emergency('dr-lee');
-  assert.deepEqual([lines(seen.summary.allergies), lines(seen.summary.medicines)], [[['Penicillin', false]], [['Digoxin', false]]]);
+  assert.deepEqual(urgentNames(seen.summary), [['Penicillin'], ['Digoxin']]);
   assert.deepEqual(reasons(seen), ['record_damaged', 'record_damaged']);
   assert.match(seen.summary.sources.alert.text, /records are damaged at .* \(2: .*short/);
   assert.match(await warnings(), new RegExp(`damaged.*${notes.short.htxm}`));

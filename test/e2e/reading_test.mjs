@@ -6,6 +6,7 @@ import { expect } from '../../tools/demo/story.mjs';
 import { until } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { untilExcerptsAreHeld } from './excerpts.mjs';
 
 const net = new Devnet(forTest('reading'));
 const doctor = 'dr-okafor', card = net.path('pat-a', 'card'), scan = net.path('scan');
@@ -39,18 +40,21 @@ const readAll = async (opened, out) => {
 
 async function inAnEmergency(erased) {
   const opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious', ...net.withPin);
-  expect(opened.entries.length === 4, JSON.stringify(opened));
+  expect(opened.entries.length === 5, JSON.stringify(opened));
   await net.of('h2', 'hospital', 'erase', '--record', erased.htxm, '--reason', 'a test');
   const first = await readAll(opened, 'first');
   expect(first.status === 1 && first.err.includes('(record_erased)'), first.err);
   expect(names(first.json.missing) === `h2:${erased.place}` && first.json.missing[0].reason === 'record_erased', JSON.stringify(first.json.missing));
-  expect(first.json.records.length === 3, JSON.stringify(first.json.records));
+  expect(first.json.records.length === 4, JSON.stringify(first.json.records));
   expect(first.json.summary.allergies.map(({ text, hospital }) => `${text} ${hospital}`).join() === 'Penicillin h1', JSON.stringify(first.json.summary));
   expect(first.json.records.some(({ file }) => file.endsWith('.csv')), 'the table has lost its ending');
 
+  await untilExcerptsAreHeld(net, 'h1');
   await net.daemon('h1').stop();
   const second = await readAll(opened, 'second');
-  expect(second.status === 1 && second.json.records.length === 2, JSON.stringify(second.json));
+  // The allergy comes from the excerpt of h1, and its letter cannot be had.
+  expect(second.status === 1 && second.json.records.length === 3, JSON.stringify(second.json));
+  expect(second.json.records.some(({ hospital, file }) => hospital === 'h1' && file.endsWith('.json')), JSON.stringify(second.json.records));
   expect(second.json.missing.find(({ hospital }) => hospital === 'h1')?.reason === 'no_answer', JSON.stringify(second.json.missing));
   await net.start('h1');
 }
@@ -73,8 +77,9 @@ async function main() {
   expect((await run(net.lab, ['scan', '--new', '--out', scan])).status === 0, 'no scan');
   for (const hospital of ['h1', 'h2']) await net.of('pat-a', 'patient', 'visit', '--hospital', hospital);
   await write('dr-lee', 'allergy.json', JSON.stringify(bundle));
+  await write('dr-lee', 'referral.txt', 'Please see this patient');
   const there = [await write('dr-chen', 'values.csv', 'sodium,140\n'), await write('dr-chen', 'letter.txt', 'Dear colleague'), await write('dr-chen', 'doomed.txt', 'x')];
-  await anchored(4);
+  await anchored(5);
   await net.of('pat-a', 'patient', 'biometrics', 'enrol', '--scan', scan, '--holder', 'h3', '--holder', 'h4');
   await net.of('pat-a', 'patient', 'publish');
   await until('the index has every record', async () => (await net.of('pat-a', 'patient', 'records', '--verify')).records.every(({ indexed }) => indexed));

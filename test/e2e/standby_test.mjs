@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
+import { untilExcerptsAreHeld } from './excerpts.mjs';
 
 const net = new Devnet(forTest('standby'));
 const patient = (...args) => net.of('pat-a', 'patient', ...args);
@@ -22,6 +23,7 @@ async function prepare() {
 }
 
 async function opensDuringTheOutage() {
+  await untilExcerptsAreHeld(net, 'h1');
   await net.daemon('h1').stop();
   await assert.rejects(net.of('dr-lee', 'doctor', ...open()), /standby licence at a partner hospital, sign in there/);
   await assert.rejects(net.of('dr-lee', 'doctor', ...open(), '--lang', 'zh'), /备用工作证/);
@@ -38,10 +40,11 @@ async function opensDuringTheOutage() {
 
 async function thePartnerAnswersForIt() {
   const { accesses } = await patient('accesses');
-  assert.deepEqual(
-    accesses.map((one) => `${one.kind} ${one.doctor} ${one.doctor_of}${one.concern}`),
-    ['opened dr-lee.h2 h2', 'read dr-lee.h2 h2'],
-  );
+  assert.deepEqual(accesses.map((one) => `${one.kind} ${one.doctor} ${one.doctor_of}${one.concern}`).sort(), [
+    'opened dr-lee.h2 h2',
+    'read dr-lee.h2 h2',
+    'read_excerpt dr-lee.h2 h2',
+  ]);
   assert.match(JSON.stringify(await net.of('h2', 'hospital', 'emergencies')), /dr-lee\.h2/);
 }
 
