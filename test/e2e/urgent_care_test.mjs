@@ -2,6 +2,7 @@
 // a patient of its own, so any of them can run alone.
 //   node urgent_care_test.mjs BUILD [--keep] [STEP…]     --keep leaves the stopped network's directory, with its logs
 import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, hospitals } from '../../tools/devnet/world.mjs';
 import { consent, namesOf } from './consents.mjs';
@@ -279,6 +280,34 @@ async function aReportEndsTheAccess() {
   assert.deepEqual(namesOf((await net.emergencyChart('roy', eva)).medicines), ['Doxycycline']);
 }
 
+async function aReportDeletesTheDoctorsCopies() {
+  await net.hire('max', 'h3');
+  for (const [given, isOff] of [
+    ['Mia', false],
+    ['Mae', true],
+  ]) {
+    const who = await net.admit(given, 'h1');
+    await net.send('h1', allergy(who, 'Penicillin'));
+    await net.giveCard(who);
+    const { id } = await net.unlock('max', who);
+    const copies = net.path('max', 'received', `emergency-${given}`);
+    await emergencyStep('max', 'read', '--case', id, '--all', '--out', copies, ...net.withPin);
+    assert.equal(readdirSync(copies).length, 1);
+    await untilExcerptsAreHeld(net, 'h1');
+    await app(who, 'sync');
+    await app(who, 'dispute', id, '--words', 'I was awake.');
+    const expectTheEnd = async () => {
+      const { entries, hospitals: asked } = await emergencyStep('max', 'refresh', '--case', id);
+      assert.deepEqual([entries, readdirSync(copies)], [[], []]);
+      assert.match(asked[0].text, /A colleague can open/);
+      assert.equal(sourceOf(await storedChart('max', id), 'h1').reason, 'emergency_barred');
+      // This is the step before the PIN.
+      await assert.rejects(emergencyStep('max', 'locks', '--card', net.path(`${who.wallet}.card`)), /a colleague can unlock/);
+    };
+    await (isOff ? net.whileOff('h1', expectTheEnd) : expectTheEnd());
+  }
+}
+
 // Care that a hospital has not stored
 
 /** The family doctor's chart names the hospital as partial, and its front desk lists the patient, until it has imported that care. */
@@ -341,6 +370,7 @@ const steps = {
   anOpenEmergencyReadsAnAddedHospital,
   failedFingersNeverLockOutTheCard,
   aReportEndsTheAccess,
+  aReportDeletesTheDoctorsCopies,
   careBeforeALinkIsAGap,
   careBeforeAMergeIsAGap,
   aMonthOfSilenceDropsNoExcerpt,
