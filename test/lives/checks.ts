@@ -74,7 +74,10 @@ function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: E
     if (isShown && fact.records.every(({ hospital }) => hospital !== truth.down)) say('still shown', entryOf(fact), 'has no right to');
     return found;
   }
-  if (fact.isDoubtful) return found;
+  // A stop that still waits is in force only in its author's chart.
+  const isOwnWaitingStop = ({ role, state, author }: MedicalRecord) =>
+    role === 'stop' && state === 'queued' && author === entitlement.reader;
+  if (fact.isDoubtful || fact.records.some(isOwnWaitingStop)) return found;
   if (end) {
     const misleading = outlastsOutage && end.hospital === truth.down ? lines : lines.filter(isPlain);
     if (misleading.length > 0 && mustLearnOf(end) && !isExcused(end)) say('looks current', end, 'shows the fact as current despite');
