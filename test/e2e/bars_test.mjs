@@ -2,7 +2,7 @@
 // gives each later unlock a notice of its own, and shows the excerpts that a doctor has read.
 //   node bars_test.mjs BUILD [FOLDER]    screenshots go to the folder; LOCALE=zh-CN runs the app in Chinese
 import assert from 'node:assert/strict';
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
@@ -120,10 +120,11 @@ async function readAnExcerpt(ida) {
 }
 
 async function inTheApp(ida) {
-  await net.startPages(ida.wallet);
+  const serve = ['patient', 'serve', '--dir', net.path(ida.wallet), '--every', '1', '--port', String(net.port + 44), '--json'];
+  await net.daemon(ida.wallet).start(net.program, [...serve, ...net.words]);
   const [browser, wrong] = [await openBrowser(), []];
   try {
-    const owner = await Person.open(browser, net.linkOf(ida.wallet), wrong, { locale });
+    const owner = await Person.open(browser, readFileSync(net.path(ida.wallet, 'page-link'), 'utf8').trim(), wrong, { locale });
     const sees = (english, chinese) => owner.sees(locale === 'zh-CN' ? chinese : english);
     const look = async (name) => {
       await owner.look();
@@ -152,6 +153,7 @@ async function inTheApp(ida) {
     await look('next-unlock');
   } finally {
     await browser.close();
+    await net.daemon(ida.wallet).stop();
   }
   assert.deepEqual(wrong, []);
 }
