@@ -60,6 +60,8 @@ roles::ExcerptStatus ExcerptSource::status(std::uint64_t due) {
     const Confirmation& confirmed = confirmed_[holder];
     roles::HolderProgress& progress = found.holders.items.emplace_back(roles::HolderProgress{holder});
     if (confirmed.number < own.newest) progress.behind_since = std::max(confirmed.was_current, started_);
+    // The other holder asks the successor, and confirms nothing here any more.
+    if (parties.is_signer(holder) && !progress.behind_since) break;
   }
   return found;
 }

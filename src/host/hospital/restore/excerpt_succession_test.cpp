@@ -92,6 +92,17 @@ TEST_F(excerpt_succession, a_successor_that_is_catching_up_withdraws_nothing) {
   EXPECT_EQ(read(h(2), unlock(reader())), "Latex, Penicillin");
 }
 
+TEST_F(excerpt_succession, a_hospital_that_has_left_waits_only_for_its_successor) {
+  settle();
+  leave();
+  EXPECT_TRUE(status_of(h(1)).holders.items.at(0).behind_since);
+  settle();
+  const roles::ExcerptStatus status = status_of(h(1));
+  ASSERT_EQ(status.holders.items.size(), 1U);
+  EXPECT_EQ(status.holders.items.front().hospital, h(4).identity());
+  EXPECT_FALSE(status.holders.items.front().behind_since);
+}
+
 TEST_F(excerpt_succession, a_former_holder_drops_its_copy_only_when_both_holders_have_it) {
   h(4).crash();
   unseat({SeatAction::leave, h(1).identity(), {}, {}, h(4).identity()});
