@@ -6,7 +6,7 @@
 #include "bench/stopped_stores.h"
 #include "client/doctor/session/doctor_session.h"
 #include "core/clinical/merge/chart.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/roles/doctor/records/catalogue_grants.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"

@@ -4,7 +4,7 @@
 
 #include "client/intake/versions.h"
 #include "core/base/bounded_json.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/clinical/text/dates.h"
 #include "core/crypto/primitives/hash.h"
 #include "host/fhir/visits.h"

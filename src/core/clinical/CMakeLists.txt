@@ -9,7 +9,7 @@ caduceus_library(clinical
           text/units.h read/common_tests.h lines/test_identity.h lines/series.h show/graph_points.h
           read/entry.h read/entry_reader.h text/format.h lines/merging.h read/person.h show/presentation.h
           read/record_status.h read/resources.h text/terminology.h text/value.h text/code_status.h select/proposal.h read/security_labels.h
-          read/form_record.h select/ingredients.h select/record_facts.h merge/updates.h select/topics.h merge/versions.h text/folding.h
+          read/form_record.h select/ingredients.h select/record_facts.h merge/updates.h read/topics.h merge/versions.h text/folding.h
           text/frozen_folding.h text/unicode.h lines/ageing.h text/charset.h text/frozen_charset.h merge/record_findings.h
           merge/source_state.h read/medicine_words.h lines/products.h lines/medicine_history.h lines/omissions.h lines/medicine_list.h
   SOURCES read/examinations.cpp text/rtf.cpp text/text_conversion.cpp
@@ -22,7 +22,7 @@ caduceus_library(clinical
           text/units.cpp read/common_tests.cpp lines/test_identity.cpp lines/series.cpp show/graph_points.cpp
           lines/merging.cpp read/person.cpp show/presentation.cpp show/record_view.cpp read/resources.cpp
           read/result_entries.cpp text/terminology.cpp merge/versions.cpp text/code_status.cpp select/proposal.cpp read/security_labels.cpp
-          read/form_record.cpp select/ingredients.cpp select/record_facts.cpp merge/updates.cpp select/topics.cpp text/value.cpp
+          read/form_record.cpp select/ingredients.cpp select/record_facts.cpp merge/updates.cpp read/topics.cpp text/value.cpp
           text/folding.cpp text/frozen_folding.cpp text/unicode.cpp lines/ageing.cpp text/charset.cpp text/frozen_charset.cpp
           merge/record_findings.cpp merge/source_state.cpp
           lines/chart_building.cpp

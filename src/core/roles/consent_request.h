@@ -1,7 +1,7 @@
 // Holds the rules of a request for all hospitals that doctors and patients share (docs/protocol.md §6, "Consent requests").
 #pragma once
 
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/roles/letter.h"
 
 namespace caduceus::roles {

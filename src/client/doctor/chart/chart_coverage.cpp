@@ -5,7 +5,7 @@
 #include "client/directory/hospital_findings.h"
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/roles/records/record_origin.h"
 
 namespace caduceus {

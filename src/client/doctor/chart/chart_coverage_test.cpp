@@ -4,7 +4,7 @@
 
 #include "client/doctor/chart/doctor_chart.h"
 #include "client/operation/results_report.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/roles/records/record_origin.h"
 
 namespace caduceus {

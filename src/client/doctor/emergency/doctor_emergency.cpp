@@ -17,7 +17,7 @@
 #include "client/operation/operation.h"
 #include "client/scan/touch_operation.h"
 #include "core/base/shown_text.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "core/roles/grant_messages.h"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "client/patient/session/incoming_mail.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/roles/grant_messages.h"
 
 namespace caduceus {

@@ -6,7 +6,7 @@
 
 #include "core/clinical/merge/chart.h"
 #include "core/clinical/read/security_labels.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 
 namespace caduceus::clinical {
 

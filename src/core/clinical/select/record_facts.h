@@ -8,8 +8,8 @@
 #include "core/base/codec.h"
 #include "core/base/secret.h"
 #include "core/clinical/read/original.h"
+#include "core/clinical/read/topics.h"
 #include "core/clinical/select/ranking.h"
-#include "core/clinical/select/topics.h"
 
 namespace caduceus::clinical {
 

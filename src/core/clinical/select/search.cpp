@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/shown_text.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/clinical/show/plain_names.h"
 #include "core/clinical/show/presentation.h"
 #include "core/clinical/text/base64.h"

@@ -14,7 +14,7 @@
 #include "core/clinical/merge/stops.h"
 #include "core/clinical/read/medicine_words.h"
 #include "core/clinical/read/mentions.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 
 namespace caduceus::clinical {
 namespace {

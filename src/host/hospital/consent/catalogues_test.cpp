@@ -2,7 +2,7 @@
 #include "host/hospital/consent/catalogues.h"
 
 #include "core/clinical/read/form_record.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/clinical/text/base64.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/catalogue_request.h"

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/clinical/merge/stops.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/roles/doctor/records/catalogue_grants.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
 #include "core/roles/doctor/records/doctor_restore.h"

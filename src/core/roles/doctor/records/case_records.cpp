@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/clinical/text/terminology.h"
 
 namespace caduceus::roles::agent {

@@ -2,7 +2,7 @@
 // all grants of one decision: one reader, purpose and end, at any number of hospitals.
 #pragma once
 
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/roles/grant_messages.h"
 #include "core/roles/patient/consent/packed_terms.h"
 #include "core/roles/patient/consent/patient_grants.h"

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "core/base/codec.h"
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 #include "core/med/emr_index.h"
 #include "core/roles/emergency/vault_slots.h"
 #include "core/roles/messages/emergency.h"

@@ -1,4 +1,4 @@
-#include "core/clinical/select/topics.h"
+#include "core/clinical/read/topics.h"
 
 #include "core/clinical/read/entry.h"
 #include "core/clinical/text/dates.h"
