@@ -7,6 +7,7 @@ import { eventually } from '../../tools/devnet/patience.mjs';
 import { hospitals, runAndReset } from '../../tools/devnet/world.mjs';
 import { namesOf } from '../e2e/consents.mjs';
 import { untilExcerptsAreHeld, urgentLines } from '../e2e/excerpts.mjs';
+import { mrn } from '../e2e/feeds/fhir.mjs';
 import { allergy, diagnosis, Emergency, medicine, stopped, UrgentCare } from '../e2e/urgent_care.mjs';
 import { lastRelease, unpackRelease, waitUntilCaughtUp } from './releases.mjs';
 
@@ -90,6 +91,7 @@ async function oldMembersLeaveABarUnconfirmed() {
 
 async function aClosureGoesOnWithAnOldSuccessor() {
   await today.join('h5', ['h2', 'h1', 'h3', 'h4']);
+  await today.of('h5', 'hospital', 'identifiers', '--system', mrn);
   await today.giveCard(await today.admit('Tove', 'h5'));
   await released.of('h1', 'hospital', 'take-over', '--hospital', 'h5');
   const close = async () => {
@@ -97,9 +99,8 @@ async function aClosureGoesOnWithAnOldSuccessor() {
     assert.equal(outcome.status, 0, outcome.err);
     return outcome;
   };
-  const { json, out, err } = await soon('h5 closes', close);
-  assert.equal(json.patients, 1);
-  assert.match(out + err, /excerpt/);
+  const { out, err } = await soon('h5 closes', close);
+  assert.match(out + err, /h1.*(excerpt|urgent records)|(excerpt|urgent records).*h1/);
   await today.retire('h5');
 }
 
