@@ -193,11 +193,12 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
   if (std::ranges::any_of(summary.records, is_cut_off)) input.coverage.findings.push_back({clinical::SourceReason::inherited_feed});
   summary.chart = chart_of(std::move(input));
   for (const auto& [hospital, held] : pat::all_standings(step)) {
-    // A summary without a hospital's records must not name it.
-    if (std::ranges::count(summary.chart.sources, hospital.name.value, &clinical::Source::hospital) == 0) continue;
+    const bool has_records = std::ranges::count(summary.chart.sources, hospital.name.value, &clinical::Source::hospital) > 0;
     const std::string name = names != nullptr ? names->display_name(hospital) : short_name(hospital);
-    add_register_note(summary.chart, hospital, name, held.standing.note);
-    HospitalFindings(summary.chart.coverage.findings, hospital, name, language).add_absence(held.standing.note);
+    // A summary without a hospital's records must not have its note. Its sources name every linked hospital, whose care may be all missing.
+    if (has_records) add_register_note(summary.chart, hospital, name, held.standing.note);
+    if (has_records || step.has_under(pat::visits, encode(hospital)))
+      HospitalFindings(summary.chart.coverage.findings, hospital, name, language).add_absence(held.standing.note);
   }
   warn_of_held_updates(step, summary);
   name_from_register(step, summary.chart.patient);
