@@ -222,7 +222,9 @@ async function aMonthOfSilenceDropsNoExcerpt() {
     const running = net.servers.filter((name) => name !== 'h2');
     net.clockOffset = (await goToDay(net, 32, running)) - Date.now();
     await net.untilCommitted(running.filter((name) => name !== 'm1'));
-    expectChangedCare(await net.emergencyChart(okafor, ivo));
+    // A holder that has just started serves only after it has asked h2 for changes in vain, which takes some seconds.
+    const emergency = await net.unlock(okafor, ivo);
+    await soon('the holders serve again', async () => expectChangedCare(await emergency.chart()));
   });
 }
 
