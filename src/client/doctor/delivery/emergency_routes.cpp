@@ -75,7 +75,7 @@ bool has_ordinary_route(DoctorSession& session, const Consignment& records) {
 Result<std::optional<roles::EmergencyRoute>> choose_route(DoctorSession& session, const Consignment& records) {
   using Route = std::optional<roles::EmergencyRoute>;
   const std::vector<roles::agent::Right> rights = rights_to_write(session, records);
-  if (!rights.empty()) return has_ordinary_route(session, records) ? Route() : Route({rights.front().key.hospital});
+  if (!rights.empty()) return has_ordinary_route(session, records) ? Route() : Route(roles::EmergencyRoute{rights.front().key.hospital});
   if (has_code_for_home(session, records)) return Route();
   if (!rights_to_write(session, {records.patient, {}, records.notes}).empty())
     return failure("nothing was written: in an emergency, another hospital takes at most {0} records of up to {1} MiB each"_t,

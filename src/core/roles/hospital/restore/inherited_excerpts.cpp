@@ -58,9 +58,9 @@ ConsolePage<ExcerptToHandOver> excerpts_to_hand_over(const WriteSet& step, const
 }
 
 bool has_excerpt_ended(const WriteSet& step, const ExcerptName& name, std::span<const Identity> signers,
-                       std::span<const Bytes32> keyslots) {
+                       std::span<const Bytes32> named_slots) {
   // A node that is still fetching MED finds no keyslot there.
-  if (!keyslots.empty() && std::ranges::count(keyslots, name.slot) == 0) return true;
+  if (!named_slots.empty() && std::ranges::count(named_slots, name.slot) == 0) return true;
   if (step.get(replaced_patients, name.patient) || step.get(ended_agreements, name.patient)) return true;
   if (patient_standing(step, name.patient).is_closed()) return true;
   return std::ranges::any_of(signers, [&](const Identity& one) { return has_choice(step, name.patient, subject_of(one)); });

@@ -13,9 +13,9 @@ namespace caduceus::roles {
 [[nodiscard]] ConsolePage<ExcerptToHandOver> excerpts_to_hand_over(const WriteSet& step, const Identity& self,
                                                                    const AskExcerptsToHandOver& ask);
 
-// Says whether an excerpt has to be withdrawn. `signers` are its hospital and the successors, and `keyslots` those that MED names.
+// Says whether an excerpt has to be withdrawn. `signers` are its hospital and the successors, and `named_slots` those that MED names.
 [[nodiscard]] bool has_excerpt_ended(const WriteSet& step, const ExcerptName& name, std::span<const Identity> signers,
-                                     std::span<const Bytes32> keyslots);
+                                     std::span<const Bytes32> named_slots);
 
 // Removes the records that are erased, hidden, excluded or replaced at the successor `self`, and returns whether there were any.
 [[nodiscard]] bool prune_excerpt(const WriteSet& step, const Identity& self, const Identity& patient, Excerpt& excerpt);
