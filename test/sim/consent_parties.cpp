@@ -561,7 +561,7 @@ Checked<roles::CataloguePage> Parties::answer(Id reader, const agent::Right& rig
   if (right.kind == agent::RightKind::authorship) {
     roles::admit_author(step, the_patient(), view.licence, now());
   } else if (!right.listing.is_shown && right.kind == agent::RightKind::emergency) {
-    roles::admit_emergency(step, {emergency_request(reader, right, {}, now())}, {keyslot, right.until}, now());
+    roles::admit_emergency(step, {emergency_request(reader, right, {}, now())}, {keyslot, right.until, view.licence.doctor}, now());
   } else if (!right.listing.is_shown) {
     const wallet::GrantView& grant = grants_[grants_by_policy_.at(right.subject)];
     std::optional<roles::OpenTerms> terms;

@@ -79,7 +79,7 @@ TEST_F(WalletAlone, says_what_is_wrong) {
   expect_failure(patient("records", "", "dr-lee"), "run caduceus doctor init first");
   // No hospital's log could be read, but there is none that keeps anything of hers.
   const Outcome accesses = patient("accesses", " --json");
-  EXPECT_EQ(accesses.output, "{\"accesses\":[],\"complete\":true,\"disputes\":[],\"emergencies\":[],\"link_uses\":[]}\n");
+  EXPECT_EQ(accesses.output, "{\"accesses\":[],\"bars\":[],\"complete\":true,\"disputes\":[],\"emergencies\":[],\"link_uses\":[]}\n");
 }
 
 TEST_F(WalletAlone, a_doctors_words_make_no_line_and_stop_no_json) {
