@@ -27,23 +27,23 @@ std::optional<clinical::SourceReason> gap_of_refusal(const roles::WriteSet& view
   return was_refused_as(view, right, Reject::patient_left) ? SourceReason::patient_left : SourceReason::emergency_ended;
 }
 
-struct Outage {
+struct HospitalGap {
   clinical::SourceReason reason = clinical::SourceReason::urgent_missing;
   Time as_of{};
   std::uint32_t left_out = 0;
 };
 
 // A hospital that fell silent after it had listed all of its records lacks only later ones, which the chart's coverage says.
-std::optional<Outage> outage_of(const roles::WriteSet& view, const roles::EmergencyCase& opened, const roles::agent::Right& right) {
+std::optional<HospitalGap> outage_of(const roles::WriteSet& view, const roles::EmergencyCase& opened, const roles::agent::Right& right) {
   if (!roles::agent::needs_excerpt(right)) return std::nullopt;
   const roles::agent::CaseExcerpt excerpt = roles::agent::excerpt_of(view, right.key);
   if (right.listing.was_complete && (!excerpt.has_content || excerpt.given.items.empty())) return std::nullopt;
   if (excerpt.has_content) {
     const auto reason = excerpt.left_out > 0 ? clinical::SourceReason::excerpt_partial : clinical::SourceReason::excerpt_only;
-    return Outage{reason, excerpt.as_of, excerpt.left_out};
+    return HospitalGap{reason, excerpt.as_of, excerpt.left_out};
   }
   const bool is_succeeded = right.successor && opened.find(*right.successor) != nullptr;
-  return is_succeeded || right.listing.is_shown ? std::nullopt : std::optional(Outage{});
+  return is_succeeded || right.listing.is_shown ? std::nullopt : std::optional(HospitalGap{});
 }
 
 bool may_have_earlier_keys(const roles::CaseHospital& hospital, const roles::agent::Right& right,
@@ -52,6 +52,16 @@ bool may_have_earlier_keys(const roles::CaseHospital& hospital, const roles::age
   const auto knows_more = [&](const roles::agent::Right& other) { return other.listing.settled_names > right.listing.settled_names; };
   const bool is_settled = right.listing.settled_names > 0 && std::ranges::none_of(all, knows_more);
   return hospital.has_unmoved() && !is_settled;
+}
+
+// Returns the first reason for which a linked hospital's list does not count as its answer.
+std::optional<HospitalGap> gap_at(const roles::WriteSet& view, const roles::EmergencyCase& opened, const roles::CaseHospital& hospital,
+                                  const roles::agent::Right& right, std::span<const roles::agent::Right> all) {
+  if (const auto reason = gap_of_refusal(view, right)) return HospitalGap{*reason};
+  if (const auto outage = outage_of(view, opened, right)) return outage;
+  if (may_have_earlier_keys(hospital, right, all)) return HospitalGap{clinical::SourceReason::earlier_keys};
+  if (roles::agent::is_ended_by_new_keyslot(right, all)) return HospitalGap{clinical::SourceReason::emergency_ended};
+  return std::nullopt;
 }
 
 std::vector<clinical::SourceReason> gaps_of_index(const roles::EmergencyCase& opened, std::span<const roles::agent::Right> rights) {
@@ -158,10 +168,8 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
   const std::span<const roles::CaseHospital> hospitals = opened.linked();
   for (const roles::CaseHospital& one : hospitals) {
     const auto right = view.get(roles::agent::reader_rights, roles::agent::key_of(opened, one.hospital)).value_or(roles::agent::Right{});
-    if (const auto gap = gap_of_refusal(view, right)) add(one.hospital, "no_answer", *gap);
-    if (const auto gap = outage_of(view, opened, right)) add(one.hospital, "no_answer", gap->reason, gap->as_of, {}, gap->left_out);
-    if (may_have_earlier_keys(one, right, rights)) add(one.hospital, "no_answer", earlier_keys);
-    if (roles::agent::is_ended_by_new_keyslot(right, rights)) add(one.hospital, "no_answer", emergency_ended);
+    if (const auto gap = gap_at(view, opened, one, right, rights))
+      add(one.hospital, "no_answer", gap->reason, gap->as_of, {}, gap->left_out);
     if (one.state == roles::ListState::answered) add(one.hospital, "answered", one.is_all ? none : too_many, one.as_of, right.newer);
     if (one.state == roles::ListState::older_release) add(one.hospital, "older_release", not_listed);
     add(one.hospital, "no_answer", not_listed);

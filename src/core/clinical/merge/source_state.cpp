@@ -89,6 +89,15 @@ std::string utc_text(Seconds moment) {
   return day_at(moment) + " " + two_digits(of_day / 3600) + ":" + two_digits(of_day / 60 % 60) + ":" + two_digits(of_day % 60) + " UTC";
 }
 
+// The count for the whole chart includes the records that each hospital has listed.
+void use_total_count(std::vector<SourceFinding>& findings) {
+  using enum SourceReason;
+  const auto total = std::ranges::find_if(findings, [](const SourceFinding& one) { return one.reason == loading && one.hospital.empty(); });
+  for (SourceFinding& one : findings) {
+    if (one.reason == loading && total != findings.end()) one.detail = total->detail;
+  }
+}
+
 // A silent hospital cannot confirm its records, which is the same fault and needs no second sentence. Records that it listed earlier
 // and cannot deliver now are still counted, because its own sentence speaks only of later ones.
 void drop_consequences(std::vector<SourceFinding>& findings) {
@@ -103,11 +112,7 @@ void drop_consequences(std::vector<SourceFinding>& findings) {
   const bool is_loading = std::ranges::count(findings, urgent_loading, &SourceFinding::reason) > 0;
   const bool has_emergency_ended = std::ranges::any_of(
       findings, [](const SourceFinding& one) { return one.reason == emergency_ended || one.reason == emergency_barred; });
-  // The count for the whole chart includes the records that each hospital has listed.
-  const auto total = std::ranges::find_if(findings, [](const SourceFinding& one) { return one.reason == loading && one.hospital.empty(); });
-  for (SourceFinding& one : findings) {
-    if (one.reason == loading && total != findings.end()) one.detail = total->detail;
-  }
+  use_total_count(findings);
   std::erase_if(findings, [&](const SourceFinding& one) {
     if ((one.reason == loading && is_loading) || (one.reason == no_longer_shared && has_emergency_ended)) return true;
     if (one.reason == not_listed) return explained.contains(one.hospital);

@@ -187,7 +187,8 @@ void drop_excerpt(WriteSet& step, const RightKey& key) {
 void forget_needless_excerpt(WriteSet& step, const Right& right) {
   const RightKey& key = right.key;
   if (!right.has_ended && right.listing.contact != Contact::complete) return;
-  if (!step.get(case_excerpts, {key.id, key.hospital}) && !(right.has_ended && !records_in_excerpt(step, key).empty())) return;
+  const bool has_stale_records = right.has_ended && !records_in_excerpt(step, key).empty();
+  if (!step.get(case_excerpts, {key.id, key.hospital}) && !has_stale_records) return;
   // A restored hospital may have lost a record, which can then be read only from the excerpt.
   std::set<TransactionHash> lost;
   for (const auto& [place, htxm] : right.listing.missing.items) {
