@@ -136,16 +136,19 @@ async function introducesAPatient() {
   assert.equal(await isReceived(), true);
   assert((await colleague('patients')).patients.some((one) => one.patient === stranger));
 
-  // The proposal for a Synthea patient leaves visits out, and gives the colleague the patient's own summary.
+  // The proposal for a Synthea patient leaves out a visit without a reason or a finding, and gives the colleague the patient's own summary.
   const other = (...args) => net.of('pat-b', 'patient', ...args);
   await other('visit', '--hospital', 'h1');
-  const { records } = await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-b', 'card'), synthea);
+  const writeForOther = (file) => net.of('dr-lee', 'doctor', 'write', '--patient', net.path('pat-b', 'card'), file);
+  const { records } = await writeForOther(synthea);
+  const visit = { resourceType: 'Encounter', status: 'finished', class: { code: 'AMB' }, subject, period: { start: '2019-01-07' } };
+  await writeForOther(net.file('visit.json', JSON.stringify(visit)));
   await eventually('the request and all records are there', async () => {
     await colleague('sync');
-    return (await other('requests')).requests.length === 1 && (await other('records')).records.length === records.length;
+    return (await other('requests')).requests.length === 1 && (await other('records')).records.length === records.length + 1;
   });
   const given = await other('grant', question);
-  assert(given.records.length < records.length);
+  assert.deepEqual([...given.records].sort(), records.map((one) => one.place).sort());
   await colleague('sync');
   await colleague('fetch', '--grant', given.grant, '--out', net.path('synthea'));
   const linesOf = (chart) => ['allergies', 'medicines', 'problems', 'results'].flatMap((key) => chart[key].map((line) => line.text).sort());
