@@ -54,6 +54,11 @@ bool may_have_earlier_keys(const roles::CaseHospital& hospital, const roles::age
   return hospital.has_unmoved() && !is_settled;
 }
 
+std::string listing_in_words(Language language, const std::string& hospital, Time as_of, std::optional<std::size_t> newer) {
+  return say(language, newer ? "{0} listed its records at {1}. Newer than the emergency index: {2}."_t : "{0} listed its records at {1}."_t,
+             {hospital, to_text(as_of), std::to_string(newer.value_or(0))});
+}
+
 // Returns the first reason for which a linked hospital's list does not count as its answer.
 std::optional<HospitalGap> gap_at(const roles::WriteSet& view, const roles::EmergencyCase& opened, const roles::CaseHospital& hospital,
                                   const roles::agent::Right& right, std::span<const roles::agent::Right> all) {
@@ -157,11 +162,7 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
     clinical::SourceFinding finding{reason, hospital.name.value, name};
     if (left_out > 0) finding.detail = std::to_string(left_out);
     if (as_of != Time(0)) finding.time = seconds_at(as_of);
-    std::string text = reason != none ? sentence_of(format, finding)
-                                      : say(language,
-                                            newer ? "{0} listed its records at {1}. Newer than the emergency index: {2}."_t
-                                                  : "{0} listed its records at {1}."_t,
-                                            {name, to_text(as_of), std::to_string(newer.value_or(0))});
+    std::string text = reason != none ? sentence_of(format, finding) : listing_in_words(language, name, as_of, newer);
     all.push_back({hospital.name.value, state, as_of, std::move(finding), std::move(text)});
   };
   const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(view, opened);
