@@ -13,6 +13,7 @@ import { networkWith } from "../test/e2e/slow_links.mjs";
 import { copyNetwork } from "../tools/devnet/cache.mjs";
 import { run } from "../tools/devnet/process.mjs";
 import { Devnet, hospitals, portsOfMyOwn } from "../tools/devnet/world.mjs";
+import { runBenchmark } from "./command_line.mjs";
 import { cpuOf } from "./history/old_network.mjs";
 
 const usage = `Usage: caduceus-lab bench emergency [OPTIONS]
@@ -151,13 +152,4 @@ async function measure(build, { against, records, times }) {
   }
 }
 
-const [build, ...args] = process.argv.slice(2);
-let options;
-try {
-  options = readOptions(args);
-} catch (error) {
-  console.error(`caduceus-lab: ${error.message}\n${usage}`);
-  process.exit(2);
-}
-if (options.help) console.log(usage);
-else await measure(resolve(build), options);
+await runBenchmark("caduceus-lab", usage, readOptions, measure);

@@ -14,6 +14,7 @@ import { copyNetwork } from "../tools/devnet/cache.mjs";
 import { until } from "../tools/devnet/patience.mjs";
 import { inParallel } from "../tools/devnet/process.mjs";
 import { hospitals, portsOfMyOwn } from "../tools/devnet/world.mjs";
+import { runBenchmark } from "./command_line.mjs";
 import { writeExport } from "./feed/synthea.mjs";
 
 const usage = `Usage: ./dev bench excerpts [OPTIONS]
@@ -152,13 +153,4 @@ async function measure(build, { against, patients: count, rounds }) {
   }
 }
 
-const [build, ...args] = process.argv.slice(2);
-let options;
-try {
-  options = readOptions(args);
-} catch (error) {
-  console.error(`bench excerpts: ${error.message}\n${usage}`);
-  process.exit(2);
-}
-if (options.help) console.log(usage);
-else await measure(resolve(build), options);
+await runBenchmark("bench excerpts", usage, readOptions, measure);
