@@ -64,7 +64,7 @@ for (const build of options.build) {
   }
 }
 const queue = affectedBy(named.length > 0 ? named.map((one) => relative('.', one)) : changedFiles()).filter((one) => commands.has(one));
-const counts = { passed: 0, failed: 0 };
+const [passed, failed] = [[], []];
 
 /** Prints the errors of each compiler that refuses the source. Says whether none did. */
 async function compilesAlone(source) {
@@ -83,12 +83,13 @@ async function compilesAlone(source) {
 
 async function checkQueue() {
   while (queue.length > 0 && Date.now() < deadline) {
-    const isGood = await compilesAlone(queue.shift());
-    ++counts[isGood ? 'passed' : 'failed'];
+    const source = queue.shift();
+    ((await compilesAlone(source)) ? passed : failed).push(source);
   }
 }
 console.log(`${queue.length} sources have changed, or include a changed header`);
 await Promise.all(Array.from({ length: availableParallelism() }, checkQueue));
 if (queue.length > 0) console.log(`not reached in ${options.minutes} minutes: ${queue.join(' ')}`);
-console.log(`sources that compile alone: ${counts.passed}; that do not: ${counts.failed}; not reached: ${queue.length}`);
-if (counts.failed > 0) process.exitCode = 1;
+console.log(`sources that compile alone: ${passed.length}; that do not: ${failed.length}; not reached: ${queue.length}`);
+if (failed.length > 0) console.log(`these do not compile alone: ${failed.join(' ')}`);
+if (failed.length > 0) process.exitCode = 1;
