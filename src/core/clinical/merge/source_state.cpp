@@ -102,9 +102,10 @@ void use_total_count(std::vector<SourceFinding>& findings) {
 // and cannot deliver now are still counted, because its own sentence speaks only of later ones.
 void drop_consequences(std::vector<SourceFinding>& findings) {
   using enum SourceReason;
+  constexpr std::array without_list{emergency_ended, emergency_barred, urgent_missing, not_listed, excerpt_partial, excerpt_only};
   std::set<std::string> silent, unlisted, explained;
   for (const SourceFinding& one : findings) {
-    const bool is_unlisted = one.reason >= emergency_ended && one.reason <= excerpt_only;
+    const bool is_unlisted = std::ranges::count(without_list, one.reason) > 0;
     if (is_unlisted || one.reason == not_answering) silent.insert(one.hospital);
     if (is_unlisted) unlisted.insert(one.hospital);
     if (is_unlisted && one.reason != not_listed) explained.insert(one.hospital);
