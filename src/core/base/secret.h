@@ -97,6 +97,29 @@ class SecretBytes {
   std::vector<Byte, WipingAllocator<Byte>> bytes_;
 };
 
+// Wiped is a ByteArray or a Blob with secret content that has to be copied or sent in an answer, which a Secret cannot. Each copy wipes
+// its own bytes. The buffers of the transport are not wiped.
+template <class T>
+struct Wiped : T {
+  Wiped() : T{} {}
+  explicit Wiped(const T& content) : T(content) {}
+  Wiped(const Wiped&) = default;
+  Wiped(Wiped&&) noexcept = default;
+  Wiped& operator=(Wiped other) noexcept {
+    std::swap(static_cast<T&>(*this), static_cast<T&>(other));
+    return *this;
+  }
+  ~Wiped() {
+    if constexpr (std::is_trivially_copyable_v<T>) {
+      wipe(this->data(), this->size());
+    } else {
+      wipe(this->value.data(), this->value.size());
+    }
+  }
+};
+template <class T>
+struct Codec<Wiped<T>> : Codec<T> {};
+
 // SecretWriter is a Writer whose buffer is wiped. A type that holds a Secret can be written to a SecretWriter only:
 // encode() does not compile for it.
 class SecretWriter {

@@ -39,7 +39,7 @@ ListedChange seal_excerpt(const ExcerptName& name, const ExcerptKeys& keys, std:
   plain.append(encoded.expose());
   plain.resize(std::max(least_excerpt_bytes, std::bit_ceil(plain.size())));
   const Bytes32 address = excerpt_address(name.patient, name.hospital, name.slot, excerpt_locator(keys.key));
-  ListedChange listed{{name.hospital, number, address, hash({keys.token.expose()})}, keys.token.expose()};
+  ListedChange listed{{name.hospital, number, address, hash({keys.token.expose()})}, Wiped(keys.token.expose())};
   listed.change.sealed.value = seal(keys.key, excerpt_binding(name.patient, listed.change), plain.expose(), rng);
   return listed;
 }

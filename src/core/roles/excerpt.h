@@ -31,7 +31,7 @@ constexpr std::size_t excerpt_room = most_excerpt_bytes - sizeof(std::uint32_t);
 
 struct ExcerptRecord {
   RecordHead head{};
-  Blob<0, most_excerpt_bytes> emr{};
+  Wiped<Blob<0, most_excerpt_bytes>> emr{};
 
   static auto fields(auto& self, auto visit) { return visit(self.head, self.emr); }
 };
@@ -63,7 +63,7 @@ struct ExcerptChange {
 // A change as the hospital and its holders have it. A reader never gets the token, with which a colleague could outlast a hand-over.
 struct ListedChange {
   ExcerptChange change{};
-  Bytes32 token{};  // σ_A; zeros in a withdrawal
+  Wiped<Bytes32> token{};  // σ_A; zeros in a withdrawal
 
   static auto fields(auto& self, auto visit) { return visit(self.change, self.token); }
 };

@@ -132,7 +132,7 @@ struct AskExcerptsToHandOver {
 // Has the fields of a HandOverExcerpt, since an answer cannot carry a Secret.
 struct ExcerptToHandOver {
   ExcerptName name{};
-  Bytes32 key{}, token{};
+  Wiped<Bytes32> key{}, token{};
 
   static auto fields(auto& self, auto visit) { return visit(self.name, self.key, self.token); }
   [[nodiscard]] HandOverExcerpt request() const { return {name, {SecretKey(key), SecretKey(token)}}; }

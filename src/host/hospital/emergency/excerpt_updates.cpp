@@ -9,15 +9,11 @@ namespace caduceus {
 struct ExcerptUpdates::Job {
   Job(roles::ExcerptTask its_task, const Request& request)
       : task(std::move(its_task)), is_slow(request.cause == Cause::comparison), unanalysed(request.unanalysed) {}
-  Job(const Job&) = delete;
-  Job& operator=(const Job&) = delete;
-  ~Job() { wipe_records(); }
 
   // Runs on a worker. Returns false if the tables or the blob store do not answer.
   bool prepare(const RecordContext& context) {
     std::set<TransactionHash> unreadable;
     for (;;) {
-      wipe_records();
       if (!context.read_snapshot([&](const roles::WriteSet& tables) { plan = roles::plan_excerpts(tables, task, unanalysed, unreadable); }))
         return false;
       const std::size_t before = unreadable.size();
@@ -39,10 +35,6 @@ struct ExcerptUpdates::Job {
       record.emr.value.assign(body->emr.expose().begin(), body->emr.expose().end());
     }
     return true;
-  }
-
-  void wipe_records() {
-    for (roles::ExcerptRecord& record : plan.draft.excerpt.records.items) wipe(record.emr.value.data(), record.emr.value.size());
   }
 
   roles::ExcerptTask task;

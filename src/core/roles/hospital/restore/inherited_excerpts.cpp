@@ -43,7 +43,7 @@ ConsolePage<ExcerptToHandOver> excerpts_to_hand_over(const WriteSet& step, const
   ConsolePage<ExcerptToHandOver> page;
   if (ask.are_inherited) {
     for (const auto& [name, row] : read_page(step, inherited_excerpts, {}, ask.cursor, page.next))
-      page.rows.items.push_back({name, row.keys.key.expose(), row.keys.token.expose()});
+      page.rows.items.push_back({name, Wiped(row.keys.key.expose()), Wiped(row.keys.token.expose())});
     return page;
   }
   for (const auto& [patient, own] : read_page(step, own_excerpts, {}, ask.cursor, page.next, at_once)) {
@@ -51,7 +51,7 @@ ConsolePage<ExcerptToHandOver> excerpts_to_hand_over(const WriteSet& step, const
     if (!link) continue;
     for (const OwnExcerpt& one : own.excerpts.items) {
       const ExcerptKeys keys = excerpt_keys(list_token(link->agreement.factors(), one.slot));
-      page.rows.items.push_back({{patient, self, one.slot}, keys.key.expose(), keys.token.expose()});
+      page.rows.items.push_back({{patient, self, one.slot}, Wiped(keys.key.expose()), Wiped(keys.token.expose())});
     }
   }
   return page;

@@ -23,7 +23,7 @@ struct ExcerptListHead {
 // Describes the newest change at an address.
 struct ExcerptEntry {
   std::uint64_t number = 0;
-  Bytes32 token{};  // σ_A
+  Wiped<Bytes32> token{};  // σ_A
   std::uint32_t size = 0;  // of the ciphertext
 
   [[nodiscard]] bool is_withdrawal() const { return size == 0; }
