@@ -152,7 +152,11 @@ class RecordServer final : public TransportEvents {
   ExcerptSource excerpt_source_{*context_, excerpt_copies_};
   ExcerptWriter excerpt_writer_;
   RecordDeliveries deliveries_;
-  RecordHistory history_{*context_, endings_, std::bind_front(&ExcerptWriter::when_current, &excerpt_writer_)};
+  ExcerptSuccession excerpt_succession_{*context_, endings_, deliveries_, excerpt_copies_, excerpt_source_};
+  RecordHistory history_{*context_,
+                         endings_,
+                         {std::bind_front(&ExcerptWriter::when_current, &excerpt_writer_),
+                          std::bind_front(&ExcerptSuccession::when_current, &excerpt_succession_)}};
   RecordPages pages_{*context_, analyses_};
   RecordErasures erasures_{*context_, analyses_, endings_, letters_, streams_};
   ServiceSigners signers_;
@@ -186,7 +190,6 @@ class RecordServer final : public TransportEvents {
   FileMirror files_;
   RecordCheckpoints checkpoints_;
   RecordHandovers handovers_{*context_, deliveries_, letters_};
-  ExcerptSuccession excerpt_succession_{*context_, endings_, deliveries_, excerpt_copies_, excerpt_source_};
   RequestGate gate_{*context_, keys_, endings_, progress_};
 };
 

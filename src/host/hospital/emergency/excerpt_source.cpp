@@ -13,7 +13,7 @@ void ExcerptSource::on(const RecordCall& call, const roles::AskExcerptChanges& a
   const bool is_own = ask.hospital == context_.self(), is_for_holder = parties.is_holder(call.caller);
   // A signer's question prompts its holders.
   if (parties.is_signer(call.caller)) copies_.refresh(ask.hospital);
-  if (is_for_holder && is_own) confirm(call.caller, ask.after);
+  if (is_for_holder && signs(ask.hospital)) confirm(ask.hospital, call.caller, ask.after);
   const roles::WriteSet step = context_.step();
   roles::ExcerptChanges answer{{}, roles::excerpt_list_of(step, ask.hospital).newest};
   if (!is_for_holder && !parties.is_signer(call.caller)) return context_.answer(call, roles::response_with(answer));
@@ -28,17 +28,30 @@ void ExcerptSource::on(const RecordCall& call, const roles::AskExcerptChanges& a
   });
 }
 
-void ExcerptSource::confirm(const Identity& holder, std::uint64_t number) {
+bool ExcerptSource::signs(const Identity& hospital) const {
+  if (hospital == context_.self()) return true;
+  const std::vector<Identity> signers = copies_.parties_of(hospital).signers;
+  return !signers.empty() && signers.back() == context_.self();
+}
+
+std::vector<Identity> ExcerptSource::other_holders(const Identity& hospital) const {
+  std::vector<Identity> holders = copies_.parties_of(hospital).holders;
+  std::erase(holders, context_.self());
+  return holders;
+}
+
+void ExcerptSource::confirm(const Identity& hospital, const Identity& holder, std::uint64_t number) {
   roles::WriteSet step = context_.step();
-  roles::ExcerptListHead head = roles::excerpt_list_of(step, context_.self());
-  confirmed_[holder].number = number;
-  if (number >= head.newest) confirmed_[holder].was_current = context_.now();
+  roles::ExcerptListHead head = roles::excerpt_list_of(step, hospital);
+  Confirmation& confirmed = confirmed_[{hospital, holder}];
+  confirmed.number = number;
+  if (number >= head.newest) confirmed.was_current = context_.now();
   if (head.newest > 0 && !std::exchange(head.was_fetched, true)) {
-    step.put(roles::excerpt_lists, context_.self(), head);
+    step.put(roles::excerpt_lists, hospital, head);
     context_.write(step, [] {});
   }
   for (const auto& [id, waiter] : waiters_) {
-    if (waiter.number <= number) context_.after({}, [this, held = id] { release(held, true); });
+    if (waiter.hospital == hospital && waiter.number <= number) context_.after({}, [this, held = id] { release(held, true); });
   }
 }
 
@@ -57,7 +70,7 @@ roles::ExcerptStatus ExcerptSource::status(std::uint64_t due) {
   });
   const roles::ExcerptParties parties = copies_.parties_of(self);
   for (const Identity& holder : parties.holders) {
-    const Confirmation& confirmed = confirmed_[holder];
+    const Confirmation& confirmed = confirmed_[{self, holder}];
     roles::HolderProgress& progress = found.holders.items.emplace_back(roles::HolderProgress{holder});
     if (confirmed.number < own.newest) progress.behind_since = std::max(confirmed.was_current, started_);
     // The other holder asks the successor, and confirms nothing here any more.
@@ -66,19 +79,23 @@ roles::ExcerptStatus ExcerptSource::status(std::uint64_t due) {
   return found;
 }
 
-void ExcerptSource::when_held(std::uint64_t number, std::chrono::milliseconds patience, std::function<void(bool)> then) {
-  const Identity& self = context_.self();
-  const std::vector<Identity> holders = copies_.parties_of(self).holders;
-  const auto has_it = [&](const Identity& holder) { return confirmed_[holder].number >= number; };
-  if (holders.empty() || !roles::excerpt_list_of(context_.step(), self).was_fetched || std::ranges::any_of(holders, has_it))
-    return then(true);
-  waiters_.emplace(++last_waiter_, Waiter{number, std::move(then)});
-  context_.after(patience, [this, id = last_waiter_] { release(id, false); });
-  for (const Identity& holder : holders) copies_.ask(holder, {self, UINT64_MAX}, [](const std::optional<roles::ExcerptChanges>&) {});
+bool ExcerptSource::is_held(const Identity& hospital, std::uint64_t number) {
+  const std::vector<Identity> holders = other_holders(hospital);
+  const auto has_it = [&](const Identity& holder) { return confirmed_[{hospital, holder}].number >= number; };
+  return holders.empty() || !roles::excerpt_list_of(context_.step(), hospital).was_fetched || std::ranges::any_of(holders, has_it);
 }
 
-void ExcerptSource::release(std::uint64_t waiter, bool is_held) {
-  if (auto waiting = waiters_.extract(waiter)) waiting.mapped().then(is_held);
+void ExcerptSource::when_held(const Identity& hospital, std::uint64_t number, std::chrono::milliseconds patience,
+                              std::function<void(bool)> then) {
+  if (is_held(hospital, number)) return then(true);
+  waiters_.emplace(++last_waiter_, Waiter{hospital, number, std::move(then)});
+  context_.after(patience, [this, id = last_waiter_] { release(id, false); });
+  for (const Identity& holder : other_holders(hospital))
+    copies_.ask(holder, {hospital, UINT64_MAX}, [](const std::optional<roles::ExcerptChanges>&) {});
+}
+
+void ExcerptSource::release(std::uint64_t waiter, bool has_succeeded) {
+  if (auto waiting = waiters_.extract(waiter)) waiting.mapped().then(has_succeeded);
 }
 
 void ExcerptSource::read(const Identity& hospital, std::vector<roles::StoredChange> rows, bool is_urgent, Loaded then) {
@@ -112,8 +129,7 @@ void ExcerptSource::replace_lost(const Identity& hospital, const roles::StoredCh
   const auto present = entry ? step.get(roles::excerpt_changes, {hospital, entry->number}) : std::nullopt;
   if (!present || present->value || present->blob.id != row.blob.id) return;
   std::clog << "excerpts: the blob of an excerpt of " << hospital.name.value << " is lost or damaged: check the disk or S3 service\n";
-  const std::vector<Identity> signers = copies_.parties_of(hospital).signers;
-  if (hospital == context_.self() || (!signers.empty() && signers.back() == context_.self())) {
+  if (signs(hospital)) {
     // Holders read in order, so the list has to go on past it.
     publish(step, roles::withdraw_excerpt(hospital, roles::next_excerpt_number(step, hospital, context_.now()), row.summary.address));
     if (const auto patient = step.get(roles::patients_by_excerpt, row.summary.address)) roles::queue_excerpt(step, *patient);

@@ -1,5 +1,6 @@
-// Serves lists of excerpts to their holders, and notes how far each holder has got with this hospital's own list
-// (docs/protocol.md §7, "Excerpts"). A holder asks only after it has stored the last answer, so each question confirms that answer.
+// Serves lists of excerpts to their holders, and notes how far each holder has got with the lists that this hospital signs: its own, and
+// those of hospitals that it has succeeded (docs/protocol.md §7, "Excerpts"). A holder asks only after it has stored the last answer, so
+// each question confirms that answer.
 #pragma once
 
 #include <functional>
@@ -23,9 +24,11 @@ class ExcerptSource {
   // `due` is the number of patients whose own excerpts are still to be looked at.
   [[nodiscard]] roles::ExcerptStatus status(std::uint64_t due);
 
-  // Calls then(true) once a holder has the hospital's own list up to this number, and at once if no member has ever fetched that list.
-  // Calls then(false) when the patience is over. It prompts the holders, so that nothing waits for their next round.
-  void when_held(std::uint64_t number, std::chrono::milliseconds patience, std::function<void(bool)> then);
+  // Says whether another member holds this list up to this number, or none has ever fetched it here. REQUIRES: this hospital signs it.
+  [[nodiscard]] bool is_held(const Identity& hospital, std::uint64_t number);
+  // Calls then(true) once is_held(), and then(false) when the patience is over. It prompts the holders, so that nothing waits for their
+  // next round.
+  void when_held(const Identity& hospital, std::uint64_t number, std::chrono::milliseconds patience, std::function<void(bool)> then);
 
   // Loads these rows of a list. The result ends before the first row whose blob cannot be read now.
   using Loaded = std::function<void(std::vector<roles::ListedChange>)>;
@@ -39,12 +42,15 @@ class ExcerptSource {
     Time was_current{};  // when that was last the newest number
   };
   struct Waiter {
+    Identity hospital{};
     std::uint64_t number = 0;
     std::function<void(bool)> then;
   };
 
-  void confirm(const Identity& holder, std::uint64_t number);
-  void release(std::uint64_t waiter, bool is_held);
+  [[nodiscard]] bool signs(const Identity& hospital) const;
+  [[nodiscard]] std::vector<Identity> other_holders(const Identity& hospital) const;
+  void confirm(const Identity& hospital, const Identity& holder, std::uint64_t number);
+  void release(std::uint64_t waiter, bool has_succeeded);
   // The list's keeper withdraws a change whose blob is lost, and any other holder fetches it again.
   void replace_lost(const Identity& hospital, const roles::StoredChange& row);
 
@@ -52,7 +58,7 @@ class ExcerptSource {
   ExcerptCopies& copies_;
   std::function<Time()> own_as_of_;
   Time started_ = context_.now();
-  std::map<Identity, Confirmation> confirmed_;  // of the hospital's own list, by holder
+  std::map<std::pair<Identity, Identity>, Confirmation> confirmed_;  // by list and holder
   std::map<std::uint64_t, Waiter> waiters_;
   std::uint64_t last_waiter_ = 0;
 };

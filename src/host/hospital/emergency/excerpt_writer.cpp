@@ -86,7 +86,7 @@ void ExcerptWriter::when_current(const Identity& patient, std::chrono::milliseco
   updates_.run(patient, ExcerptUpdates::Cause::urgent, [this, patient, patience, once](bool has_succeeded) {
     const auto own = context_.step().get(roles::own_excerpts, patient);
     if (!has_succeeded || !own) return once(has_succeeded);
-    source_.when_held(own->newest, patience, once);
+    source_.when_held(context_.self(), own->newest, patience, once);
   });
 }
 

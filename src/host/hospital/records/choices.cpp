@@ -1,5 +1,7 @@
 #include "host/hospital/records/choices.h"
 
+#include <algorithm>
+
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/records/mail_limit.h"
@@ -22,20 +24,17 @@ void RecordHistory::on(RecordCall call, const roles::SetExclusion& request) {
                 });
 }
 
-// Both waits run together. If the journal's fails, it refuses the call itself, and never calls back.
+// All waits run together. If the journal's fails, it refuses the call itself, and never calls back.
 void RecordHistory::acknowledge_exclusion(const RecordCall& call, const roles::WriteSet& step) {
   constexpr std::chrono::milliseconds patience{8000};  // clients wait for 15 s
-  const auto arrive = [this, call, other = std::make_shared<std::optional<bool>>()](bool has_succeeded) {
-    if (!*other) {
-      *other = has_succeeded;
-    } else if (**other && has_succeeded) {
-      context_.answer(call, roles::Done{});
-    } else {
-      context_.refuse(call, Reject::hospital_busy);
-    }
+  const auto arrive = [this, call, all = 1 + await_excerpts_.size(), outcomes = std::make_shared<std::vector<bool>>()](bool has_succeeded) {
+    outcomes->push_back(has_succeeded);
+    if (outcomes->size() < all) return;
+    if (std::ranges::count(*outcomes, false) > 0) return context_.refuse(call, Reject::hospital_busy);
+    context_.answer(call, roles::Done{});
   };
   endings_.when_journalled(call, step, [arrive] { arrive(true); });
-  await_excerpts_(call.caller, patience, arrive);
+  for (const AwaitExcerpts& await : await_excerpts_) await(call.caller, patience, arrive);
 }
 
 }  // namespace caduceus

@@ -9,11 +9,11 @@ namespace caduceus {
 
 class RecordHistory {
  public:
-  // Calls back once, within the patience: true when a holder has the patient's current excerpts.
+  // Calls back once, within the patience: true when a holder has the current excerpts of the patient that one service makes.
   using AwaitExcerpts = std::function<void(const Identity& patient, std::chrono::milliseconds patience, std::function<void(bool)>)>;
 
   // REQUIRES: the context and the endings outlive it.
-  RecordHistory(RecordContext& context, RecordEndings& endings, AwaitExcerpts await_excerpts)
+  RecordHistory(RecordContext& context, RecordEndings& endings, std::vector<AwaitExcerpts> await_excerpts)
       : context_(context), endings_(endings), await_excerpts_(std::move(await_excerpts)) {}
 
   void on(RecordCall call, const roles::SetExclusion& request);
@@ -27,7 +27,7 @@ class RecordHistory {
 
   RecordContext& context_;
   RecordEndings& endings_;
-  AwaitExcerpts await_excerpts_;
+  std::vector<AwaitExcerpts> await_excerpts_;
   DailyBudget choices_{daily_choices, most_patients};
 };
 

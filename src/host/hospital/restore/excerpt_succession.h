@@ -19,16 +19,20 @@ class ExcerptSuccession {
   void start() { rest(); }
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::AskExcerptsToHandOver& ask);
   [[nodiscard]] Checked<void> on(const RecordCall& call, roles::HandOverExcerpt handed);
+  // Calls then(true) once the patient's inherited excerpts are revised and the other holder has them, and otherwise then(false).
+  void when_current(const Identity& patient, std::chrono::milliseconds patience, const std::function<void(bool)>& then);
 
  private:
   void rest();
   // Takes some excerpts that are due, and some others in turn, since nothing announces a new keyslot on MED.
   void begin_round();
   void revise_next();
+  void await_each(std::vector<roles::ExcerptName> names, Time deadline, const std::function<void(bool)>& then);
+  // Calls `then` in a later turn of the loop. An excerpt that cannot be read, or has changed meanwhile, stays due.
+  void load_and_revise(const roles::ExcerptName& name, const std::function<void()>& then);
   // Returns the row that has to be loaded first, if `loaded` is not the excerpt's newest change.
   [[nodiscard]] std::optional<roles::StoredChange> revise(roles::WriteSet& step, const roles::ExcerptName& name,
                                                           const roles::ExcerptChange* loaded);
-  void finish(const roles::WriteSet& step);
 
   RecordContext& context_;
   RecordEndings& endings_;

@@ -76,6 +76,32 @@ TEST_F(excerpt_succession, what_the_patient_hides_at_the_successor_leaves_the_ex
   h(4).use_tables([](roles::WriteSet& tables) { EXPECT_FALSE(tables.has_under(roles::inherited_excerpts, {})); });
 }
 
+TEST_F(excerpt_succession, an_acknowledged_exclusion_holds_if_the_successor_stops_at_once) {
+  close();
+  const Unlock unlocked = unlock(reader());
+  static_cast<void>(link_at(h(4)));
+  settle();
+  EXPECT_EQ(refusal_in(exclude(h(4), latex_)), "");
+  h(4).crash();
+  EXPECT_EQ(read(h(2), unlocked), "Penicillin");
+}
+
+TEST_F(excerpt_succession, an_exclusion_is_not_acknowledged_while_the_other_holder_lacks_the_withdrawal) {
+  close();
+  const Unlock unlocked = unlock(reader());
+  static_cast<void>(link_at(h(4)));
+  settle();
+  h(2).crash();
+  const Bytes32 whole = roles::subject_of(h(4).identity());
+  EXPECT_EQ(refusal_in(exclude(h(4), whole)), name(Reject::hospital_busy));
+  EXPECT_EQ(refusal_in(exclude(h(4), whole)), name(Reject::hospital_busy)) << "a repetition waits, too";
+  h(2).restart();
+  EXPECT_EQ(refusal_in(exclude(h(4), whole)), "");
+  settle();
+  h(4).crash();
+  EXPECT_EQ(read(h(2), unlocked), "withdrawn");
+}
+
 TEST_F(excerpt_succession, a_successor_withdraws_the_excerpt_of_a_replaced_card) {
   close();
   EXPECT_EQ(read(h(4), unlock(reader())), "Latex, Penicillin");

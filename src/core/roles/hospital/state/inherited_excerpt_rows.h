@@ -18,11 +18,15 @@ struct InheritedExcerpt {
 inline constexpr Table<ExcerptName, InheritedExcerpt> inherited_excerpts{hospital_table::inherited_excerpts};
 inline constexpr Table<ExcerptName, Byte> due_inherited_excerpts{hospital_table::due_inherited_excerpts};
 
-inline void queue_inherited_excerpts(WriteSet& step, const Identity& patient) {
+[[nodiscard]] inline std::vector<ExcerptName> inherited_excerpts_of(const WriteSet& step, const Identity& patient) {
   std::vector<ExcerptName> names;
   step.for_each_under(inherited_excerpts, encode(patient),
                       [&](ExcerptName name, const InheritedExcerpt& /*row*/) { names.push_back(std::move(name)); });
-  for (const ExcerptName& name : names) step.put(due_inherited_excerpts, name, Byte{1});
+  return names;
+}
+
+inline void queue_inherited_excerpts(WriteSet& step, const Identity& patient) {
+  for (const ExcerptName& name : inherited_excerpts_of(step, patient)) step.put(due_inherited_excerpts, name, Byte{1});
 }
 
 }  // namespace caduceus::roles
