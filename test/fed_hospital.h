@@ -69,7 +69,7 @@ struct FedHospital : HospitalTables {
       return response_with(RawBytes{bodies.at(system_record(view, ask->record).value().body)});
     if (const auto ask = request.as<WriteIntake>()) return store({*ask});
     if (const auto ask = request.as<WriteFeed>()) return store(*ask);
-    return answer_plainly<MatchPeople, MergeNumbers, ListJoined, FindNumbers, BindNumber, ListRefusedMerges, ListMissingCare,
+    return answer_plainly<MatchPeople, MergeNumbers, ChangeNumber, ListJoined, FindNumbers, BindNumber, ListRefusedMerges, ListMissingCare,
                           SettleMissingCare, ListFeeds, ListFeedEvents, WatchFeed, CheckUnmatched, ListSystemRecords, AskRestrictedFate>(
         request);
   }

@@ -84,7 +84,7 @@ async function admissionsAndMerges() {
     [listed, 'AA already_stored'],
     [transfer(allergy), 'AA stored'],
     [message('ADT^A01', [stranger]), 'AA not_member'],
-    [message('ADT^A40', [pid(7100), 'MRG|7007^^^H2^MR']), 'AA merged'],
+    [message('ADT^A47', [pid(7100), 'MRG|7007^^^H2^MR']), 'AA merged'],
     [removed, 'AA already_stored'],
     [transfer(allergy), 'AA already_stored'],
     [message('ADT^A08', [`${pid(7100)}|F`, 'AL1|1||Latex']), 'AA stored'],

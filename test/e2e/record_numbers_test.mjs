@@ -77,10 +77,10 @@ async function oneOfTwoEntries() {
   assert.equal(await whose('009'), await whose('002'));
 }
 
-async function merge(prior, surviving) {
+async function merge(prior, surviving, event = 'A40') {
   const socket = connect(net.port + 49, '127.0.0.1');
   socket.write(
-    `\vMSH|^~\\&|EHR|HOSP|||20260101120000||ADT^A40|${prior}|P|2.5\rPID|||${surviving}^^^HOSP^MR||Lee^Ann||19800302\rMRG|${prior}^^^HOSP^MR\r\x1c\r`,
+    `\vMSH|^~\\&|EHR|HOSP|||20260101120000||ADT^${event}|${prior}|P|2.5\rPID|||${surviving}^^^HOSP^MR||Lee^Ann||19800302\rMRG|${prior}^^^HOSP^MR\r\x1c\r`,
   );
   const [answer] = await once(socket, 'data');
   socket.destroy();
@@ -101,7 +101,7 @@ async function atTheConsole(browser) {
   await kim.page.keyboard.press('Enter');
   await kim.page.locator('nav').waitFor();
 
-  assert.match(await merge('003', '004'), /MSA\|AA\|003\|merged/);
+  assert.match(await merge('003', '004', 'A47'), /MSA\|AA\|003\|merged/);
   assert.match(await merge('002', '004'), /MSA\|A[ER]/);
   await kim.sees('002 → 004');
   await look('merges');

@@ -43,7 +43,7 @@ void add_merge_news(IntakeOutcome& outcome, const MergeNews& news, Language lang
     outcome.code = "merge_refused";
     outcome.why = news.refusal;
   } else if (news.lacks_records && outcome.status <= Status::outdated) {
-    const Failure why("the patients were merged, but what was sent under the prior number was not kept: send it again"_t);
+    const Failure why("the patients were merged, but what was sent under the unknown number was not kept: send it again"_t);
     const IntakeOutcome warning = explained(outcome.status, "send_again", why, language);
     std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
   }

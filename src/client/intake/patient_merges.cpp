@@ -50,9 +50,9 @@ class PatientMerges {
                                               number.is_null() ? "" : number["system"].text() + "|" + number["value"].text()));
   }
 
-  Result<void> merge(const clinical::Person& surviving, const clinical::Person& prior) {
+  Result<void> merge(const clinical::Person& surviving, const clinical::Person& prior, Renumbering kind = Renumbering::merge) {
     if (prior.identifiers.empty()) return {};
-    TRY(const roles::NumberMatch merged, numbers_.merge(surviving, prior));
+    TRY(const roles::NumberMatch merged, numbers_.merge(surviving, prior, kind));
     if (is_conflict(merged.verdict)) news_.refusal = explain_verdict(merged.verdict, surviving, filing_.source().language);
     TRY(const bool lacks_records, numbers_.lacks_merged_records(merged));
     news_.lacks_records = news_.lacks_records || lacks_records;
@@ -67,7 +67,7 @@ class PatientMerges {
     }
     if (former.identifiers.empty()) return {};
     TRY(const auto matches, numbers_.match({&former, 1}));
-    return matches.front().member ? merge(self_, former) : Result<void>();
+    return matches.front().member ? merge(self_, former, Renumbering::change) : Result<void>();
   }
 
   Result<void> give_way_to(const clinical::Person& surviving) {

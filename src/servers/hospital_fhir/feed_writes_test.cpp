@@ -174,13 +174,14 @@ TEST_F(MissedUpdatesTest, TheRefusalIsNotFinalWithoutItsAlert) {
 
 TEST_F(FeedWritesTest, AMergeIsFollowedFromEitherSide) {
   EXPECT_EQ(send("PUT", "Patient/a", person("7")), "201 written");
-  EXPECT_EQ(send("PUT", "Patient/b", person("97", link("replaces", to_id("a")))), "201 written");
+  EXPECT_EQ(send("PUT", "Patient/b", person("97", link("replaces", to_id("a")))), "201 written send_again");
   EXPECT_EQ(put_latex("b"), "201 written");
   EXPECT_EQ(send("PUT", "Patient/b", person("97", link("replaced-by", to_id("c")))), "200 written");
   EXPECT_EQ(put_latex("c"), "202 unresolved unresolved_id");
   EXPECT_EQ(charted(), "Latex");
-  EXPECT_EQ(send("PUT", "Patient/c", person("98")), "201 written");
+  EXPECT_EQ(send("PUT", "Patient/c", person("98")), "201 written send_again");
   EXPECT_EQ(put_latex("c"), "200 repeat");
+  EXPECT_TRUE(node.ask(roles::SettleMissingCare{{{nora}}, now}));
   EXPECT_EQ(send("PUT", "Patient/c", person("99'},{'use':'old','system':'urn:mrn','value':'98")), "200 written");
   EXPECT_EQ(roles::NumberTable(view).held_by(nora).former.items.size(), 3U);
 }

@@ -19,7 +19,7 @@ namespace v2 = formats::v2;
 Verdict not_a_member() { return {Verdict::Kind::accepted, "not_member", "the patient has not joined; nothing was kept"}; }
 
 Verdict send_again() {
-  return {Verdict::Kind::accepted, "send_again", "merged; the prior number's messages were not kept: send them again"};
+  return {Verdict::Kind::accepted, "send_again", "merged; the unknown number's messages were not kept: send them again"};
 }
 
 Verdict verdict_on(const roles::NumberMatch& match, const clinical::Person& person, const std::string& if_member) {
@@ -120,7 +120,8 @@ class Reception {
     if (is_merge && part.prior.empty()) return counted({Verdict::Kind::invalid, "invalid", "MRG-1 has no patient number"});
     bool lacks_records = false;
     for (const clinical::Person& prior : part.prior) {
-      TRY(Verdict followed, is_merge ? merge(patient, prior) : check_move(patient, prior));
+      TRY(Verdict followed, is_merge ? merge(patient, prior, message.event() == "A47" ? Renumbering::change : Renumbering::merge)
+                                     : check_move(patient, prior));
       if (followed.kind != Verdict::Kind::accepted) return counted(std::move(followed));
       lacks_records = lacks_records || followed.code == send_again().code;
     }
@@ -159,8 +160,8 @@ class Reception {
     return verdict;
   }
 
-  [[nodiscard]] Result<Verdict> merge(const clinical::Person& patient, const clinical::Person& prior) const {
-    TRY(const roles::NumberMatch merged, numbers_.merge(patient, prior));
+  [[nodiscard]] Result<Verdict> merge(const clinical::Person& patient, const clinical::Person& prior, Renumbering kind) const {
+    TRY(const roles::NumberMatch merged, numbers_.merge(patient, prior, kind));
     TRY(const bool lacks_records, numbers_.lacks_merged_records(merged));
     return lacks_records ? send_again() : verdict_on(merged, patient, "merged");
   }

@@ -76,6 +76,17 @@ TEST_F(MllpReceiverTest, AMergeOfATemporaryNumberAsksForItsMessagesUntilTheyAreS
   EXPECT_EQ(send("ADT^A40", merged), "AA merged");
 }
 
+TEST_F(MllpReceiverTest, ANewSurvivingNumberAsksForItsMessagesUnlessTheNumberOnlyChanges) {
+  const std::size_t end_of_number = pid.find('^');
+  const std::string first = pid.substr(0, end_of_number), rest = pid.substr(end_of_number);
+  pid = "500" + rest;
+  EXPECT_EQ(send("ADT^A47", "MRG|" + first + "^^^H1^MR"), "AA merged");
+  pid = "600" + rest;
+  EXPECT_EQ(send("ADT^A08", "AL1|1|DA|^Contrast medium"), "AA unresolved");
+  EXPECT_EQ(send("ADT^A40", "MRG|500^^^H1^MR"), "AA send_again");
+  EXPECT_TRUE(node.ask(roles::ListMissingCare{nora}).value().rows.items.at(0).care.follows_merge);
+}
+
 TEST_F(MllpReceiverTest, AFhirFeedStatesTheCharacterSetOfAttachments) {
   const std::string file = to_base64(as_bytes(message("ADT^A08", "AL1|1|DA|^\xab\x43\xc5\xf0\xaf\xc0")));
   const IntakeEntry entry{

@@ -37,8 +37,9 @@ Result<std::vector<roles::NumberMatch>> NumbersClient::match(std::span<const cli
   return matches;
 }
 
-Result<roles::NumberMatch> NumbersClient::merge(const clinical::Person& surviving, const clinical::Person& prior) const {
-  return node_.ask(roles::MergeNumbers{roles::StatedPerson::of(surviving), roles::StatedPerson::of(prior)});
+Result<roles::NumberMatch> NumbersClient::merge(const clinical::Person& surviving, const clinical::Person& prior, Renumbering kind) const {
+  const roles::MergeNumbers numbers{roles::StatedPerson::of(surviving), roles::StatedPerson::of(prior)};
+  return kind == Renumbering::merge ? node_.ask(numbers) : node_.ask(roles::ChangeNumber{numbers});
 }
 
 Result<bool> NumbersClient::lacks_merged_records(const roles::NumberMatch& merged) const {

@@ -7,6 +7,9 @@
 
 namespace caduceus {
 
+// The patient may have been treated under both numbers of a merge, but not under the new number of a change.
+enum class Renumbering : std::uint8_t { merge, change };
+
 // Every call fails if the node does not answer, and may be repeated.
 class NumbersClient {
  public:
@@ -21,7 +24,7 @@ class NumbersClient {
   // Follows a merge or a change of number (ADT A40, A47): `surviving` is the PID segment, and `prior` the MRG segment.
   // With the verdict `member`, the numbers of both find that member, and this is on disk. With `not_member`, neither has
   // joined. A conflict has changed no number, and is listed for the staff.
-  [[nodiscard]] Result<roles::NumberMatch> merge(const clinical::Person& surviving, const clinical::Person& prior) const;
+  [[nodiscard]] Result<roles::NumberMatch> merge(const clinical::Person& surviving, const clinical::Person& prior, Renumbering kind) const;
 
   // Says whether a merge's member has records under another number that were discarded, and were not sent again since.
   [[nodiscard]] Result<bool> lacks_merged_records(const roles::NumberMatch& merged) const;

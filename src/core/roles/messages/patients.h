@@ -281,6 +281,13 @@ struct MergeNumbers {
   static auto fields(auto& self, auto visit) { return visit(self.surviving, self.prior); }
 };
 
+// Applies a change of a record number, which differs from a merge in that nobody was treated under the new number before.
+struct ChangeNumber {
+  MergeNumbers numbers{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.numbers); }
+};
+
 // Lists the patients with a record number who have joined since the cursor.
 struct ListJoined {
   std::uint64_t cursor = 0;

@@ -98,6 +98,7 @@
   X(AskGiver,             std::optional<Representative>,  any_doctor,                    nothing,               15, front_desk, 4) \
   X(MatchPeople,          NumberMatches,                  administrator,                 named_outage_to_write, 15, numbers, 0) \
   X(MergeNumbers,         NumberMatch,                    administrator,                 named_outage_to_write, 15, numbers, 1) \
+  X(ChangeNumber,         NumberMatch,                    administrator,                 named_outage_to_write, 15, consent, 23) \
   X(ListJoined,           JoinedPage,                     administrator,                 named_outage_to_write, 15, numbers, 2) \
   X(FindNumbers,          JoinedPatients,                 administrator,                 named_outage_to_write, 15, numbers, 3) \
   X(BindNumber,           NumberChange,                   administrator,                 named_outage_to_write, 15, numbers, 4) \

@@ -89,13 +89,14 @@ class NumberService {
  public:
   NumberService(WriteSet& step, Time now) : step_(step), table_(step), now_(now) {}
 
-  NumberMatch on(const MergeNumbers& order) {
+  // `treated` has the people under whose numbers the hospital may have given care so far.
+  NumberMatch merge(const MergeNumbers& order, const std::vector<const StatedPerson*>& treated) {
     const MedicalRecordNumbers surviving = declared(order.surviving.numbers), prior = declared(order.prior.numbers);
     if (surviving.items.empty() || prior.items.empty()) return {NumberVerdict::no_known_system};
     std::set<Identity> holders = table_.holders_of(surviving);
     holders.merge(table_.holders_of(prior));
     if (holders.empty()) return {NumberVerdict::not_member};
-    NumberMatch match = holders.size() == 1 ? merge_for(*holders.begin(), order) : NumberMatch{NumberVerdict::two_members};
+    NumberMatch match = holders.size() == 1 ? merge_for(*holders.begin(), order, treated) : NumberMatch{NumberVerdict::two_members};
     RefusedMerge row{{}, now_, match.verdict, surviving.items.front(), prior.items.front(), {{holders.begin(), holders.end()}}};
     row.patients.items.resize(std::min(holders.size(), RefusedMerge::most_patients));
     const Bytes32 digest = number_digest(step_, encode(std::pair(surviving, prior)));
@@ -197,7 +198,7 @@ class NumberService {
     return declared_numbers(numbers, table_.systems());
   }
 
-  NumberMatch merge_for(const Identity& holder, const MergeNumbers& order) {
+  NumberMatch merge_for(const Identity& holder, const MergeNumbers& order, const std::vector<const StatedPerson*>& treated) {
     const HeldNumbers before = table_.held_by(holder);
     const HeldNumbers merged = with_merged_numbers(before, declared(order.surviving.numbers), declared(order.prior.numbers));
     if (!merged.fits()) return {NumberVerdict::other_number};
@@ -214,7 +215,8 @@ class NumberService {
     }
     if (encode(merged) != encode(before)) store_as_joined(step_, holder, merged, now_);
     const auto was_unknown = [&](const MedicalRecordNumber& one) { return !before.has(one); };
-    if (std::ranges::any_of(declared(order.prior.numbers).items, was_unknown)) note_care_before_merge(step_, holder, now_);
+    const auto lacks_care = [&](const StatedPerson* one) { return std::ranges::any_of(declared(one->numbers).items, was_unknown); };
+    if (std::ranges::any_of(treated, lacks_care)) note_care_before_merge(step_, holder, now_);
     return match;
   }
 
@@ -413,7 +415,12 @@ Checked<UnmatchedPeople> handle(const RequestContext& context, const CheckUnmatc
   return all;
 }
 
-Checked<NumberMatch> handle(const RequestContext& context, const MergeNumbers& request) { return number_service(context).on(request); }
+Checked<NumberMatch> handle(const RequestContext& context, const MergeNumbers& request) {
+  return number_service(context).merge(request, {&request.prior, &request.surviving});
+}
+Checked<NumberMatch> handle(const RequestContext& context, const ChangeNumber& request) {
+  return number_service(context).merge(request.numbers, {&request.numbers.prior});
+}
 Checked<JoinedPage> handle(const RequestContext& context, const ListJoined& request) { return number_service(context).on(request); }
 Checked<JoinedPatients> handle(const RequestContext& context, const FindNumbers& request) { return number_service(context).on(request); }
 Checked<NumberChange> handle(const RequestContext& context, const BindNumber& request) { return number_service(context).on(request); }

@@ -272,7 +272,7 @@ TEST_F(RecordNumbersTest, MergesGoBothWaysAndRepeatsChangeNothing) {
 }
 
 TEST_F(RecordNumbersTest, CareBeforeAMergeIsAGap) {
-  EXPECT_EQ(merge(numbered("A"), numbered("B")), NumberVerdict::member);
+  EXPECT_EQ(ask(ChangeNumber{{StatedPerson::of(numbered("B")), StatedPerson::of(numbered("A"))}}).verdict, NumberVerdict::member);
   EXPECT_EQ(merge(numbered("X", "1900-01-01"), numbered("B")), NumberVerdict::other_birth_date);
   EXPECT_FALSE(missing_care_of(view, ann)) << "neither a new number nor a refused merge brings any care";
   const std::uint64_t cursor = ask(ListJoined{0, 9}).cursor;
@@ -284,6 +284,16 @@ TEST_F(RecordNumbersTest, CareBeforeAMergeIsAGap) {
   ask(SettleMissingCare{{{ann}}, now});
   EXPECT_EQ(merge(numbered("X"), numbered("B")), NumberVerdict::member);
   EXPECT_TRUE(ask(ListMissingCare{}).rows.items.empty()) << "the merge was only repeated";
+}
+
+TEST_F(RecordNumbersTest, CareUnderAnUnknownSurvivingNumberIsAGap) {
+  EXPECT_EQ(merge(numbered("A"), numbered("B")), NumberVerdict::member);
+  EXPECT_EQ(missing_care_of(view, ann), (MissingCare{Time(now.value() - care_before_merge), now, false, true}));
+}
+
+TEST_F(RecordNumbersTest, CareUnderANumberThatIsChangedToAMembersIsAGap) {
+  EXPECT_EQ(ask(ChangeNumber{{StatedPerson::of(numbered("A")), StatedPerson::of(numbered("X"))}}).verdict, NumberVerdict::member);
+  EXPECT_TRUE(missing_care_of(view, ann));
 }
 
 TEST_F(RecordNumbersTest, ADoubtfulMergeChangesNothingAndIsListedOnce) {
