@@ -28,6 +28,8 @@ export interface Entitlement {
   mustLearnOf(end: MedicalRecord): boolean;
   /** In an emergency, allergies, medicines and directives have to be right even while their hospital is down. */
   isEmergency: boolean;
+  /** A colleague has keys only to the hospitals that the patient had at this step, the original unlock. The chart has to name the others. */
+  hasKeysOf?: number;
 }
 
 // These reasons say that a chart is loading or was never meant to follow, and not that records are missing.
@@ -61,10 +63,10 @@ function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: E
   const { verdict, isEmergency, mustLearnOf, isAllowed } = entitlement;
   const [lines, end, newest] = [currentLines(chart, fact), endOf(fact), newestVersionOf(fact)];
   const outlastsOutage = isEmergency && isUrgent(fact);
+  const lacksKey = (hospital: Hospital) => (fact.person.links.get(hospital)?.addedAt ?? 0) > (entitlement.hasKeysOf ?? Infinity);
   const isExcused = ({ hospital }: MedicalRecord) =>
-    !(outlastsOutage && hospital === truth.down) &&
     namesAsMissing(truth, chart, hospital) &&
-    mayBeIncomplete(truth, fact.person, hospital, entitlement);
+    (lacksKey(hospital) || (!(outlastsOutage && hospital === truth.down) && mayBeIncomplete(truth, fact.person, hospital, entitlement)));
   const found: Omit<Violation, 'reader'>[] = [];
   const say = (rule: Violation['rule'], record: MedicalRecord, what: string) =>
     found.push({ rule, record, what: `${what} ${describe(record)}` });

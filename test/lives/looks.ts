@@ -80,6 +80,7 @@ export class Looks {
       isAllowed: (record) => truth.forDoctor(doctor, record) !== 'never' || !this.secrets.knows(doctor, record.fact.name),
       mustLearnOf: (end) => rights.some((right) => right.id > doctor.returnedAt && truth.mustLearnOf(right, end)),
       isEmergency: emergency !== undefined,
+      hasKeysOf: emergency?.handedOverBy?.id,
     };
     this.found.push(...checkChart(truth, person, report.summary, entitlement, command));
     await this.checkWithdrawals(doctor, person, patient, entitlement);

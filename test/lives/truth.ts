@@ -16,6 +16,8 @@ export const days = { emergency: 1, undo: 7, locumLicence: 10, hold: 14, untilMa
 export interface Link {
   hasNumber: boolean;
   name: string;
+  /** The step that added a further hospital. */
+  addedAt?: number;
   /** The records there are still under earlier keys, until the person visits that front desk. */
   waitsForVisit?: boolean;
   isHidden?: boolean;

@@ -13,7 +13,7 @@ using SectionKey = OneOf<"alerts", "directives", "implants", "pregnancy", "aller
                          "problems", "results", "not_understood", "vital_signs", "planned_medicines", "past_medicines", "past_allergies",
                          "past_problems", "immunizations", "procedures", "documents", "other_entries">;
 using SourceReasonName =
-    OneOf<"no_consent", "old_card", "emergency_ended", "emergency_barred", "urgent_missing", "not_listed", "excerpt_partial",
+    OneOf<"no_consent", "old_card", "emergency_ended", "emergency_barred", "added_later", "urgent_missing", "not_listed", "excerpt_partial",
           "excerpt_only", "earlier_keys", "consent_paused", "patient_left", "consent_ended", "consent_missing", "no_longer_shared",
           "damaged", "hidden", "own_unconfirmed", "unconfirmed", "not_provided", "restored", "reader_restored", "not_in_wallet",
           "correction_missing", "unreadable", "unavailable", "urgent_loading", "index_loading", "waiting_history", "not_released",

@@ -68,7 +68,12 @@ export function hl7Rows({ mllpPort, siv, chartOf }) {
     row(since020, 'another type', message('DFT^P03', [member]), 'AR unsupported_type'),
 
     row(since020, 'a changed number', message('ADT^A47', [pid(6100, 'Dahl^Siv', '19750101'), `MRG|${siv.number}^^^H2^MR`]), 'AA merged'),
-    row(since020, 'a merge of known numbers', message('ADT^A40', [pid(6100, 'Dahl^Siv', '19750101'), `MRG|${siv.number}^^^H2^MR`]), 'AA merged'),
+    row(
+      since020,
+      'a merge of known numbers',
+      message('ADT^A40', [pid(6100, 'Dahl^Siv', '19750101'), `MRG|${siv.number}^^^H2^MR`]),
+      'AA merged',
+    ),
     row(since020, 'the new number', message('ADT^A08', [pid(6100, 'Dahl^Siv', '19750101'), 'AL1|1||Latex']), 'AA stored'),
     row(since020, 'a merge of two members', message('ADT^A40', [member, 'MRG|8008^^^H2^MR']), 'AE patient_other'),
     row(since020, 'a moved account', message('ADT^A44', [stranger, 'MRG|8008^^^H2^MR']), 'AE move_not_followed'),

@@ -148,7 +148,12 @@ export const identityEvents: Events = {
                 const app = family.app(person);
                 if (how === 'app') await app.do('patient visit', { hospital: at });
                 else await app.do('patient use-code', { ...(await invite(family, person, at, false)), yes: true });
-                person.links.set(at, { hasNumber: how === 'desk', name: person.name, care: careBeforeLink(family, person, at) });
+                person.links.set(at, {
+                  hasNumber: how === 'desk',
+                  name: person.name,
+                  addedAt: family.step,
+                  care: careBeforeLink(family, person, at),
+                });
                 await completeIndex(family, person);
               },
               (how === 'desk' ? 2 : 1) * (family.truth.recordsOf(person).some((record) => record.hospital === at) ? 6 : 1),

@@ -177,7 +177,7 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
   }
   for (const roles::agent::Right& right : rights) add(right.key.hospital, "not_asked", not_listed);
   if (const auto keys = view.get(roles::agent::case_keys, roles::agent::right_id_of(opened))) {
-    for (const Identity& added : keys->unreadable.items) add(added, "not_asked", not_listed);
+    for (const Identity& added : keys->unreadable.items) add(added, "not_asked", added_later);
   }
   for (const clinical::SourceReason gap : gaps_of_index(opened, rights))
     all.push_back({"", "not_asked", {}, {gap}, sentence_of(format, {gap})});

@@ -26,6 +26,8 @@ constexpr auto reason_rules = [] {
        "This emergency access no longer works at {0}, so records there are missing. An access ends when the patient changes their emergency card or fingerprints."_t},
       {emergency_barred, Do::ask_consent,
        "The patient has reported an emergency access, so this one has ended at {0}, and records there are missing. A colleague can open them with a new emergency access."_t},
+      {added_later, Do::unlock_again,
+       "The patient has added {0} since the original unlock, so this hand-over does not reach its records."_t},
       {urgent_missing, Do::retry,
        "{0} has not answered, so its urgent records are missing, such as any allergies, medicines and directives."_t},
       {not_listed, Do::retry, "{0} has not listed its records, so any of them may be missing."_t},
@@ -102,7 +104,8 @@ void use_total_count(std::vector<SourceFinding>& findings) {
 // and cannot deliver now are still counted, because its own sentence speaks only of later ones.
 void drop_consequences(std::vector<SourceFinding>& findings) {
   using enum SourceReason;
-  constexpr std::array without_list{emergency_ended, emergency_barred, urgent_missing, not_listed, excerpt_partial, excerpt_only};
+  constexpr std::array without_list{emergency_ended, emergency_barred, added_later, urgent_missing,
+                                    not_listed,      excerpt_partial,  excerpt_only};
   std::set<std::string> silent, unlisted, explained;
   for (const SourceFinding& one : findings) {
     const bool is_unlisted = std::ranges::count(without_list, one.reason) > 0;

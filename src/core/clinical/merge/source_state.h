@@ -25,6 +25,7 @@ enum class SourceReason : std::uint8_t {
   old_card,
   emergency_ended,
   emergency_barred,
+  added_later,      // The emergency was handed over, and its keys do not open a hospital that the patient has added since the unlock.
   urgent_missing,   // In an emergency, the hospital has not answered, and no holder has given its excerpt.
   not_listed,
   excerpt_partial,  // As `excerpt_only`, but the excerpt leaves out as many urgent records as the detail says.
