@@ -14,7 +14,7 @@ struct ExcerptSealingTest : testing::Test, Sharing {
 
   ListedChange signed_with(std::size_t bytes) {
     Excerpt excerpt;
-    excerpt.records.items.push_back({{}, {Bytes(bytes, 'a')}});
+    excerpt.records.items.emplace_back().emr.value.assign(bytes, 'a');
     ListedChange listed = seal_excerpt(named, keys, 7, excerpt, rng);
     sign_change(ppub, hospital.signing, listed.change, rng);
     return listed;

@@ -37,7 +37,7 @@ struct SilentHospital : DoctorTest {
     Excerpt excerpt;
     for (const std::uint32_t n : numbers) {
       excerpt.page.items.items.push_back(item(n));
-      excerpt.records.items.push_back({{{}, htxm(n), {}}, {bytes_of(n)}});
+      excerpt.records.items.emplace_back(ExcerptRecord{{{}, htxm(n), {}}}).emr.value = bytes_of(n);
     }
     return excerpt;
   }

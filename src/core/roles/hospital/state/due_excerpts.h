@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/identity.h"
+#include "core/crypto/key_agreement.h"
 #include "core/roles/hospital/state/tables.h"
 #include "core/roles/storage/tables.h"
 
