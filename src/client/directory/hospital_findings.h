@@ -31,9 +31,11 @@ class HospitalFindings {
     add(condition.silence->is_outage ? clinical::SourceReason::feed_silent : clinical::SourceReason::feed_idle, condition.silence->since);
   }
 
-  // Names the time in which the hospital took no records, because the patient had left it.
-  void add_absence(const roles::RegisterNote& note) {
-    if (note.absent_from != Time(0)) add(clinical::SourceReason::removed, {}, period_text(note.absent_from, note.absent_until));
+  // Names the time in which the hospital took no records, because the patient had left it or was not known there. That is a warning
+  // only if the time ended after `recent`.
+  void add_absence(const roles::RegisterNote& note, Time recent = Time(UINT64_MAX)) {
+    if (note.absent_from == Time(0)) return;
+    add(clinical::SourceReason::removed, {}, period_text(note.absent_from, note.absent_until)).is_expected = note.absent_until <= recent;
   }
 
  private:

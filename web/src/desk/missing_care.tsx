@@ -1,7 +1,7 @@
 // Lists the patients whose records the hospital's systems have to send again, and lets a clerk confirm that they have.
 import { useState } from "preact/hooks";
 import type { MissingCareRow } from "../api_types.ts";
-import { formatDate, formatDay } from "../format.ts";
+import { formatDate, formatDay, formatTime } from "../format.ts";
 import { Button, Dialog, Form, Notice } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say as sayDesk } from "../words/desk.ts";
@@ -26,6 +26,7 @@ const patientCell = (one: MissingCareRow) => (
 const causesCell = (one: MissingCareRow) => (
   <>
     {one.after_emergency && <div>{say("after_emergency")}</div>}
+    {!one.known_as && <p class="hint">{say("unnamed", { time: formatTime(one.from) })}</p>}
     {one.after_merge && <div>{say("after_merge")}</div>}
   </>
 );

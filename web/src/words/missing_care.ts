@@ -7,6 +7,10 @@ export const { say, tell, table } = wordsOf({
     "This hospital may have treated these patients without adding the records to their accounts. Doctors see a warning until that is done. Ask your IT staff to import the records, or to send them again.",
     "本院可能诊治过这些患者，但相关病历未存入其账户。补发之前，医生会一直看到缺失提示。请联系信息科导入或重新发送这些病历。",
   ],
+  unnamed: [
+    "This patient added the hospital in their app, so it has no name for them. Ask your privacy officer which doctor used emergency access at {time}, and ask that doctor who it was. Then enter the name and record number on the patient's page, so that the records can be sent.",
+    "该患者是在自己的应用中添加本院的，因此本院没有其姓名。请向隐私专员查询 {time} 由哪位医生发起了紧急访问，再向该医生确认患者身份。然后在患者页面登记姓名和病历号，病历才能补发。",
+  ],
   none: ["No records have to be sent again.", "没有需要补发的病历。"],
   period: ["Period", "时间段"],
   from_until: ["{from} to {until}", "{from}至{until}"],

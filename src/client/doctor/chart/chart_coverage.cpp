@@ -131,11 +131,13 @@ clinical::Coverage coverage_of(const roles::agent::ChartBasis& basis, Language l
     for (const roles::LostPeriod& one : periods.items) at(one.of.value_or(hospital)).add_lost_period(one);
   }
   for (const auto& [hospital, condition] : basis.conditions) at(hospital).add_condition(condition);
+  // Recent care may have changed the allergies and medicines. A gap that nobody can close any more must not stay a warning for good.
+  constexpr std::uint64_t recent_care = 90ULL * 86'400'000;  // ms
   for (const auto& [hospital, note] : basis.notes) {
     const auto listed = basis.hospitals.find(hospital);
     if (basis.suspended.contains(hospital) && (listed == basis.hospitals.end() || !listed->second.is_listed_in_emergency))
       at(hospital).add(note.death.holds() ? SourceReason::consent_paused : SourceReason::patient_left);
-    at(hospital).add_absence(note);
+    at(hospital).add_absence(note, Time(now.value() - std::min(now.value(), recent_care)));
   }
   add_whole_chart_findings(coverage.findings, basis, format);
   return coverage;

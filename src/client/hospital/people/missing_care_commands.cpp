@@ -26,6 +26,9 @@ void say_missing_care(const Desk& desk, const std::string& patient, const Missin
   report.say("  " + say(desk.language(), "Records from {0} to {1} may be missing."_t, {to_text(row.from), to_text(row.until)}));
   if (row.after_emergency)
     report.say("  " + say(desk.language(), "A doctor of this hospital used emergency access before the patient added the hospital."_t));
+  const Wording how_to_identify =
+      "This hospital has no name for the patient, who added it in their app. Ask the privacy officer which doctor used emergency access at the start of this period, and that doctor who it was. Then register the name and record number."_t;
+  if (row.known_as.empty()) report.say("  " + say(desk.language(), how_to_identify));
   if (row.after_merge) report.say("  " + say(desk.language(), "Another medical record number was merged into the patient's."_t));
 }
 
