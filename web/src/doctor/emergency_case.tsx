@@ -150,7 +150,7 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
       <p>
         {!hasEnded && say("case_open", { time: formatTime(of.until) })} {askedAt && say("asked_again", { time: formatTime(askedAt) })}
       </p>
-      <HandOver id={of.case} />
+      {of.state === "open" && <HandOver id={of.case} />}
       <CaseNumber id={of.case} />
       <HandoverReceipts patient={of.patient} />
       <HospitalAnswers of={of.hospitals} />

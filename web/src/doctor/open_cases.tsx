@@ -1,4 +1,4 @@
-// The emergencies that are open, the newest of each patient. One press leads back to each.
+// The emergencies of the last day, the newest of each patient. One press leads back to each.
 import type { CaseRow } from "../api_types.ts";
 import { formatTime } from "../format.ts";
 import { Card } from "../parts/index.ts";
@@ -24,14 +24,15 @@ export function OpenCases() {
 }
 
 function OpenCase({ of }: { of: CaseRow }) {
+  const isOpen = of.state === "open";
   const goOn = (
     <a class="button" href={addressOf("emergency", of.case)}>
-      {say("go_on")}
+      {say(isOpen ? "go_on" : "open_chart")}
     </a>
   );
   return (
-    <Card tone="bad" title={tell("case_of", { name: patientName(of.patient_name) })} actions={goOn}>
-      <p>{say("case_until", { time: formatTime(of.until) })}</p>
+    <Card tone={isOpen ? "bad" : undefined} title={tell("case_of", { name: patientName(of.patient_name) })} actions={goOn}>
+      <p>{of.state === "open" ? say("case_until", { time: formatTime(of.until) }) : say(`case_${of.state}`)}</p>
       <HandoverReceipts patient={of.patient} />
     </Card>
   );

@@ -5,7 +5,8 @@ import type { PatientLinkOutput } from "../api_types.ts";
 import { hospitalName } from "../names.ts";
 import { Notice } from "../parts/index.ts";
 import { say, tell } from "../words/chart.ts";
-import { call } from "./operations.ts";
+import { say as sayDoctor } from "../words/doctor.ts";
+import { call, useReport } from "./operations.ts";
 
 interface Input {
   patient: string;
@@ -23,12 +24,16 @@ export function WritingLimit({ patient, isBegun, children }: Input) {
       () => undefined,
     );
   }, [patient]);
-  const isRefused = !!link && !link.linked && !link.stored_at;
+  const newest = useReport("emergency-cases", { offline: true, brief: true }).report?.cases.find((one) => one.patient === patient);
+  const end = newest?.state === "open" ? undefined : newest?.state;
+  const isRefused = !!link && !link.stored_at && (!link.linked || !!end);
   return (
     <>
       {isRefused && (
         <Notice tone="warning" title={say("cannot_store")}>
-          {tell("cannot_store_why", { hospital: hospitalName(link.hospital) })}
+          {end
+            ? `${sayDoctor(`case_${end}`)} ${say("record_elsewhere")}`
+            : tell("cannot_store_why", { hospital: hospitalName(link.hospital) })}
         </Notice>
       )}
       {(!isRefused || isBegun) && children}

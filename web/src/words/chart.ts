@@ -142,5 +142,6 @@ export const { say, tell, table } = wordsOf({
     "The patient has not added {hospital}. Record this in your hospital's own system. You can sign here once the patient has added the hospital in their app.",
     "患者尚未添加{hospital}。请记录在本院自己的系统中。等患者在其应用中添加该院后，您才能在这里签名。",
   ],
+  record_elsewhere: ["Record this in your hospital's own system.", "请记录在本院自己的系统中。"],
   unlock_again: ["Open the records again", "重新打开病历"],
 });

@@ -90,7 +90,7 @@ export const { say, tell, table } = wordsOf({
   written_now: ["{n} {n|record is|records are} in the chart", "{n} 份病历已写入"],
   signed_and_kept: ["Signed and kept", "已签名并保存"],
   signed_and_kept_why: [
-    "The hospital does not answer. They go there by themselves when it does: do not write them again.",
+    "The hospital does not answer. What you signed is sent by itself when it does, so do not write it again.",
     "医院没有响应。恢复后会自动送达，请勿重复写入。",
   ],
 
@@ -155,6 +155,12 @@ export const { say, tell, table } = wordsOf({
   case_of: ["Emergency: {name}", "紧急访问：{name}"],
   case_until: ["Open until {time}", "有效至 {time}"],
   case_open: ["Emergency. The records are open to you until {time}.", "紧急访问。您可以读取该患者的病历，至 {time}。"],
+  case_reported: [
+    "The patient has reported an emergency access, so this one has ended. A colleague can open a new one.",
+    "患者对紧急访问提出了异议，本次访问因此结束。同事可以重新发起紧急访问。",
+  ],
+  case_ended: ["This emergency access has ended early.", "本次紧急访问已提前结束。"],
+  open_chart: ["Open the chart", "打开病历"],
   go_on: ["Go on", "继续"],
   case_over: ["This emergency is over", "此次紧急访问已结束"],
   case_over_why: ["After a day it takes another scan.", "一天后需要重新扫描。"],

@@ -84,7 +84,7 @@ Result<std::optional<roles::EmergencyRoute>> choose_route(DoctorSession& session
     return failure(
         "nothing was written: a record from an emergency can be changed only during an emergency access at the hospital that stores it. Ask that hospital to correct it"_t);
   return failure(
-      "nothing was written, because the emergency access has ended. Open a new one, or scan the check-in code in the patient's app"_t);
+      "nothing was written, because the emergency access has ended. Scan the check-in code in the patient's app, or open a new access. After a report by the patient, a colleague has to open it"_t);
 }
 
 Result<void> confirm_right(DoctorSession& session, const roles::agent::Right& right) {

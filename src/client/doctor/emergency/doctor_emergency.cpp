@@ -76,7 +76,8 @@ struct CaseRow {
   std::uint64_t reason = 0;
   Time opened;
   Time until;
-  CADUCEUS_KEYS(CaseRow, lists, patient, patient_name, reason, opened, until);
+  CaseStateName state;
+  CADUCEUS_KEYS(CaseRow, lists, patient, patient_name, reason, opened, until, state);
 };
 struct CaseRows {
   std::vector<CaseRow> cases;
@@ -286,10 +287,12 @@ Result<Reported<CaseRows>> cases(DoctorSession& session, const CaseListInput& in
     if (!id.starts_with(trimmed_id(input.of_case))) continue;
     std::vector<CaseEntry> entries = input.is_brief ? std::vector<CaseEntry>() : case_entries(session, one);
     if (input.is_unread) std::erase_if(entries, [](const CaseEntry& entry) { return entry.is_here; });
-    report.output.cases.push_back({lists_of(session, one, entries), to_string(one.patient), name, one.terms.reason, opened, until});
+    const CaseStateName state = state_of_case(view, one);
+    report.output.cases.push_back({lists_of(session, one, entries), to_string(one.patient), name, one.terms.reason, opened, until, state});
     const std::string whose = name ? one_line(*name) + " (" + to_string(one.patient) + ")" : to_string(one.patient);
-    report.say(session.say("emergency access {0}: {1}, opened {2}, can be read until {3}"_t,
-                           {id.substr(0, 8), whose, to_text(opened), to_text(until)}));
+    const Wording heading = state == CaseStateName("open") ? "emergency access {0}: {1}, opened {2}, can be read until {3}"_t
+                                                           : "emergency access {0}: {1}, opened {2}, has ended early"_t;
+    report.say(session.say(heading, {id.substr(0, 8), whose, to_text(opened), to_text(until)}));
     say_entries(session, one, report.output.cases.back().lists, report);
   }
   if (report.output.cases.empty()) report.say(session.say("nothing"_t));

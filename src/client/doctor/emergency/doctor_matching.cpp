@@ -213,12 +213,10 @@ class Matching {
     if (is_refused_as(Reject::emergency_barred)) return tl::unexpected(Failure::of(Reject::emergency_barred));
     if (is_refused_as(Reject::emergency_limit) && guess_.slot.lock.kind == ScanKind::card)
       return failure(
-          "you have reached your daily limit of unlocks by emergency card, until midnight UTC; a colleague can still use the card: {0}"_t,
-          {in_words(opening.troubles())});
+          "you have reached your daily limit of unlocks by emergency card, until midnight UTC; a colleague can still use the card (emergency_limit)"_t);
     if (is_refused_as(Reject::emergency_limit))
       return failure(
-          "the daily limit of emergency accesses by fingerprint or scan has been reached for this patient, or for you, until midnight UTC; the emergency card still works, and a doctor at another hospital can still use a fingerprint: {0}"_t,
-          {in_words(opening.troubles())});
+          "use the emergency card, or ask a doctor at another hospital to try the finger. You or your hospital have used up the attempts by fingerprint or scan until midnight UTC (emergency_limit)"_t);
     if (outcome.error() == Reject::holders_too_few)
       return failure(
           "{0} hospitals have to compare the scan together, but fewer did; start emergency access again when more of them answer: {1}"_t,

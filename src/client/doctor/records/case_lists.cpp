@@ -149,6 +149,15 @@ bool CaseEntry::is_for_summary() const {
   return is_fhir.value_or(topics.size() != 1 || topics.front().value != "documents");
 }
 
+CaseStateName state_of_case(const roles::WriteSet& view, const roles::EmergencyCase& opened) {
+  const std::vector<roles::agent::Right> rights = roles::agent::rights_of_case(view, opened);
+  // A bar holds everywhere, also at a hospital that is down and has not said so.
+  const auto is_barred = [&](const roles::agent::Right& one) { return was_refused_as(view, one, Reject::emergency_barred); };
+  if (std::ranges::any_of(rights, is_barred)) return "reported";
+  if (!rights.empty() && std::ranges::all_of(rights, &roles::agent::Right::has_ended)) return "ended";
+  return "open";
+}
+
 std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const roles::EmergencyCase& opened, Language language,
                                            const Session* names) {
   std::vector<HospitalStanding> all;

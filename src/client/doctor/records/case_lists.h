@@ -44,6 +44,9 @@ struct HospitalStanding {
   clinical::SourceFinding finding;
   std::string text;
 };
+// An emergency can end before its time, as when the patient reports it or changes their card.
+using CaseStateName = OneOf<"open", "reported", "ended">;
+[[nodiscard]] CaseStateName state_of_case(const roles::WriteSet& view, const roles::EmergencyCase& opened);
 // Says of each hospital that the index names whether it has answered, and when. Without `names` the texts have short names.
 [[nodiscard]] std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const roles::EmergencyCase& opened, Language language,
                                                          const Session* names = nullptr);

@@ -4,7 +4,7 @@ import { Button, Dialog, Form } from "../../parts/index.ts";
 import { say } from "../../words/chart.ts";
 import { call } from "../operations.ts";
 
-export function DiscardWaiting({ patient, record }: { patient: string; record: string }) {
+export function DiscardWaiting({ patient, record, title }: { patient: string; record: string; title: string }) {
   const [isAsking, setAsking] = useState(false);
   const close = () => setAsking(false);
   const discard = () => call("withdraw", { known: patient, record, reason: say("discard_record") }).then(close);
@@ -14,6 +14,9 @@ export function DiscardWaiting({ patient, record }: { patient: string; record: s
       {isAsking && (
         <Dialog title={say("discard_record")} onClose={close}>
           <Form send={say("discard_record")} kind="danger" onSend={discard}>
+            <p>
+              <strong dir="auto">{title}</strong>
+            </p>
             <p>{say("discard_waiting")}</p>
           </Form>
         </Dialog>

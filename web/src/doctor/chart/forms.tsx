@@ -8,7 +8,7 @@ import { say as sayCommon } from "../../words/common.ts";
 import { say as sayDoctor } from "../../words/doctor.ts";
 import { Later } from "../later.tsx";
 import { usePatient } from "../names.tsx";
-import { call } from "../operations.ts";
+import { call, useReport } from "../operations.ts";
 import { WritingLimit } from "../writing_limit.tsx";
 import { closeForm, type Draft, editDraft, type Fields, type FormName, openForm, saveDrafts, usePanel } from "./drafts.ts";
 import type { Scope } from "./scope.ts";
@@ -56,11 +56,12 @@ function titleOf({ form, fields: { ends = "problems" } }: Draft): string {
 export function Drafts({ scope: { patient } }: { scope: Scope }) {
   const { drafts = [], panel } = usePanel(patient);
   useEffect(() => () => void delete panel.signed, [panel]);
+  const waiting = useReport("status", panel.signed === "waits" ? { offline: true } : undefined).report?.deliveries;
   const closed = drafts.filter((one) => one.form !== panel.form);
   return (
     <>
       {panel.signed === "delivered" && <Notice tone="good">{say("signed")}</Notice>}
-      {panel.signed === "waits" && (
+      {panel.signed === "waits" && waiting !== 0 && (
         <Notice tone="warning" title={sayDoctor("signed_and_kept")}>
           {sayDoctor("signed_and_kept_why")}
         </Notice>

@@ -181,7 +181,7 @@ function Banner({ of: chart, scope }: { of?: DoctorSummary; scope: Scope }) {
   }, [name, born, limits, say("chart")]);
   // What an open emergency brought is in the chart by consent, too.
   const cases = useReport("emergency-cases", onlyReads ? undefined : { offline: true, brief: true }).report?.cases;
-  const isEmergency = "case" in scope.input || cases?.some((one) => one.patient === scope.patient);
+  const isEmergency = "case" in scope.input || cases?.some((one) => one.patient === scope.patient && one.state === "open");
   return (
     <div class={isEmergency ? "patient-banner emergency" : "patient-banner"} ref={banner}>
       <div class="identity">

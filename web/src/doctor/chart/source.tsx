@@ -62,7 +62,7 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
           </div>
         )}
         {record.is_own && !record.is_delivered && "case" in scope.input && (
-          <DiscardWaiting patient={scope.patient} record={record.record} />
+          <DiscardWaiting patient={scope.patient} record={record.record} title={titleOf(record)} />
         )}
       </div>
       <p class="quiet">
