@@ -295,6 +295,8 @@ async function aReportDeletesTheDoctorsCopies() {
     const copies = net.path('max', 'received', `emergency-${given}`);
     await emergencyStep('max', 'read', '--case', id, '--all', '--out', copies, ...net.withPin);
     assert.equal(readdirSync(copies).length, 1);
+    const stateOfAccess = async () => (await emergencyStep('max', 'cases', '--case', id, '--offline')).cases[0].state;
+    assert.equal(await stateOfAccess(), 'open');
     await untilExcerptsAreHeld(net, 'h1');
     await app(who, 'sync');
     await app(who, 'dispute', id, '--words', 'I was awake.');
@@ -303,6 +305,7 @@ async function aReportDeletesTheDoctorsCopies() {
       assert.deepEqual([entries, readdirSync(copies)], [[], []]);
       assert.match(asked[0].text, /A colleague can open/);
       assert.equal(sourceOf(await storedChart('max', id), 'h1').reason, 'emergency_barred');
+      assert.equal(await stateOfAccess(), 'reported');
       // This is the step before the PIN.
       await assert.rejects(emergencyStep('max', 'locks', '--card', net.path(`${who.wallet}.card`)), /a colleague can unlock/);
     };
@@ -320,6 +323,7 @@ async function expectGapUntilImport(who, hospital) {
     const { is_complete, medicines, ...rest } = await chart();
     assert.deepEqual([is_complete, sourceOf(rest, hospital).state, namesOf(medicines)], [false, 'partial', ['Rivaroxaban']]);
     assert.doesNotMatch(sourceOf(rest, hospital).text, /up to date/);
+    assert.match(rest.sources.alert.text, /Records of care at .+ may be missing/);
   });
   assert(await isListed(), 'the front desk does not list the patient');
 
