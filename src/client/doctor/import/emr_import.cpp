@@ -1,8 +1,5 @@
 #include "client/doctor/import/emr_import.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -194,13 +191,6 @@ Result<void> EmrFolder::finish() const {
                  {"failed", with_reasons(failed_, why_failed_)}};
   const std::string index = all.dump(2, ' ', false, json::error_handler_t::replace);
   return write_durably(folder_ / "index.json", as_bytes(index), IfExists::fail);
-}
-
-Result<void> copy_durably(const std::filesystem::path& from, const std::filesystem::path& to) {
-  TRY_VOID(copy_unsynced(from, to));
-  const FileDescriptor file(::open(to.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!file.is_open() || ::fsync(file.get()) != 0) return system_failure("cannot flush {0}: {1}"_t, to);
-  return {};
 }
 
 void declare_charset(const Command& command, std::string& charset) {

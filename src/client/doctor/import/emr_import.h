@@ -63,9 +63,6 @@ class EmrFolder {
 // wrote the index stored only the English, or worded it differently.
 [[nodiscard]] std::optional<Message> reason_in_index(const nlohmann::json& row);
 
-// Copies a file, which need not fit into memory, so that it is on disk when this returns. Mode 0600.
-[[nodiscard]] Result<void> copy_durably(const std::filesystem::path& from, const std::filesystem::path& to);
-
 // What a person says of a text, an image or another file that does not say it itself.
 struct EmrWords {
   std::string title;

@@ -10,6 +10,7 @@
 #include "core/roles/doctor/records/patient_index.h"
 #include "host/fhir/file.h"
 #include "host/store/durable_file.h"
+#include "host/store/large_file.h"
 
 namespace caduceus {
 namespace {
@@ -162,6 +163,11 @@ std::vector<std::filesystem::path> copies_on_disk(const DoctorSession& session, 
     }
   }
   return all;
+}
+
+Result<void> copy_durably(const std::filesystem::path& from, const std::filesystem::path& to) {
+  TRY_VOID(replace_content(from, to, to.string() + ".part"));
+  return sync_files(to.parent_path(), {&to, 1});
 }
 
 Result<void> remove_copy(const std::filesystem::path& file) {

@@ -36,6 +36,8 @@ void remove_written_copies(const DoctorSession& session, std::span<const Transac
 // Returns the files of fetched records, "h1-2.3.json", and if wanted those in the folder of written ones.
 [[nodiscard]] std::vector<std::filesystem::path> copies_on_disk(const DoctorSession& session, bool with_written);
 [[nodiscard]] Result<void> remove_copy(const std::filesystem::path& file);
+// Copies a file, which need not fit into memory, so that it is on disk when this returns. Mode 0600.
+[[nodiscard]] Result<void> copy_durably(const std::filesystem::path& from, const std::filesystem::path& to);
 // Encrypts the copies that earlier releases left plain. It reads no tables. After an interruption, call it again.
 [[nodiscard]] Result<void> encrypt_plain_copies(const DoctorSession& session);
 // Indexes the rows and the copies that a backup or an earlier release has brought (core/roles/doctor/records/patient_index.h).
