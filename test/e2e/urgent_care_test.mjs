@@ -212,7 +212,7 @@ async function anOpenEmergencyReadsAnAddedHospital() {
     assert.deepEqual([namesOf(chart.allergies), sourceOf(chart, 'h2')?.state], [['Iohexol'], 'current']);
   });
   const chart = await handedOver.chart();
-  assert.deepEqual([namesOf(chart.medicines), sourceOf(chart, 'h2')?.reason], [['Rivaroxaban'], 'not_listed']);
+  assert.deepEqual([namesOf(chart.medicines), sourceOf(chart, 'h2')?.reason], [['Rivaroxaban'], 'added_later']);
 }
 
 async function aMonthOfSilenceDropsNoExcerpt() {
