@@ -24,6 +24,8 @@ export const fixedFaults: Record<string, string> = {
     erase record=4 by=operator; down at=h1; emergency by=staff-h4; up at=h1`,
   "A colleague's chart names a hospital that the patient has added after the hand-over.": `join at=h3; firstCard; emergency by=staff-h2;
     handOver; addHospital at=h1 how=desk; feed at=h1 via=put kind=medicine label=none`,
+  'The history keeps the read of an excerpt when a front desk restores access.':
+    'join; feed via=put kind=allergy label=none; firstCard; down at=h1; emergency by=staff-h4; up at=h1; restoreAccess',
 
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;

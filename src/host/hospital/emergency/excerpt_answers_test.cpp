@@ -271,6 +271,15 @@ TEST_F(excerpt_answers, the_patient_sees_each_read_once) {
   h(2).use_tables([&](roles::WriteSet& tables) { EXPECT_EQ(roles::AccessLog(tables).head_of(patient()).number, 2U); });
 }
 
+TEST_F(excerpt_answers, new_keys_from_another_hospitals_front_desk_see_the_earlier_reads) {
+  give_excerpt();
+  const Unlock unlocked = unlock(reader());
+  EXPECT_EQ(read(h(2), unlocked), "Penicillin");
+  const Identity successor{Role::patient, {"successor"}, 1};
+  change_holders_tables([&](roles::WriteSet& tables) { roles::retire_name(tables, patient(), {successor, h(1).identity()}); });
+  EXPECT_EQ(get(h(2), successor, roles::AskExcerptReads{}).items.at(0).htxu, unlocked.htxu);
+}
+
 TEST_F(excerpt_answers, only_an_answer_with_a_ciphertext_counts_towards_the_daily_limit) {
   give_excerpt();
   change_holders_tables([&](roles::WriteSet& tables) {

@@ -60,9 +60,8 @@ Checked<void> record_excerpt_read(WriteSet& step, const AskExcerpt& ask, const E
 
 Checked<ExcerptReads> handle(const RequestContext& context, const AskExcerptReads& request) {
   std::vector<Identity> names{context.caller};
-  for (const EarlierName& one : earlier_names_of(context.step, context.caller)) {
-    if (one.is_moved) names.push_back(one.name);
-  }
+  // A holder may have no records to move. It names the reads under a retired name, as it names the unlocks that they belong to.
+  for (const EarlierName& one : earlier_names_of(context.step, context.caller)) names.push_back(one.name);
   ExcerptReads reads;
   for (const Identity& patient : names) {
     std::size_t count = 0;
