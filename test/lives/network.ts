@@ -35,6 +35,7 @@ export class Network extends Devnet {
   readonly plainFiles = new PlainFiles();
   readonly tokens = new Map<Hospital, string>();
   private readonly cookies = new Map<string, string>();
+  private readonly imports = new Map<Hospital, Promise<unknown>>();
   private day = 0;
 
   constructor(private readonly programs: Programs) {
@@ -51,6 +52,12 @@ export class Network extends Devnet {
   }
   portOf(hospital: Hospital, service: (typeof interfaces)[number]): number {
     return this.port + 10 * hospitals.indexOf(hospital) + 14 + interfaces.indexOf(service);
+  }
+  /** A hospital runs one import at a time, and all lives share it. */
+  afterOtherImports<T>(hospital: Hospital, run: () => Promise<T>): Promise<T> {
+    const done = (this.imports.get(hospital) ?? Promise.resolve()).then(run, run);
+    this.imports.set(hospital, done);
+    return done;
   }
   /** A port for the programs of the life with this index. */
   sparePort(index: number) {

@@ -18,7 +18,10 @@ function messageOf(family: Family, record: MedicalRecord): Message {
 
 async function transmit(family: Family, message: Message): Promise<Acknowledgement> {
   const { author, hospital } = message.record;
-  if (author === 'import') return exportAndImport(family.operator(hospital), family.newFile('export'), `archive-${family.index}`, message);
+  if (author === 'import') {
+    const run = () => exportAndImport(family.operator(hospital), family.newFile('export'), `archive-${family.index}`, message);
+    return family.net.afterOtherImports(hospital, run);
+  }
   const acknowledgement = await send(family.net, message);
   family.commands.push(acknowledgement.command);
   return acknowledgement;
