@@ -143,7 +143,10 @@ async function keyslotOfVersion2WithoutPin() {
   expectRefused(await net.attemptOf('restored', 'patient', 'publish'), 'enrol your biometrics again');
   const { accesses, complete } = await net.of(patient, 'patient', 'accesses');
   const emergencies = accesses.filter(({ kind }) => kind !== 'consented');
-  expect(complete && emergencies.length === 4 && emergencies.every((one) => one.in_log && one.on_sup && !one.concern), shown(accesses));
+  // The first doctor also got the excerpt of h2, which was down.
+  const kinds = emergencies.map(({ kind, excerpt_of }) => excerpt_of ?? kind).sort();
+  expect(shown(kinds) === shown(['h2', 'opened', 'opened', 'read', 'read']), shown(accesses));
+  expect(complete && emergencies.every((one) => one.in_log && one.on_sup && !one.concern), shown(accesses));
 }
 
 // The operator turns PINs on at a hospital that has run without them.
