@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { Person } from './pages/person.mjs';
@@ -23,6 +24,10 @@ const app = (folder, ...args) => net.of(folder, 'patient', ...args);
 const invite = async (...args) => (await desk('invite', '--role', 'patient', ...args)).invitation;
 const inviteNew = (name, number) => invite('--known-as', name, '--born', '1980-03-02', '--number', number);
 const whose = async (number) => (await desk('numbers', '--number', number)).patients.find((one) => one.joined)?.patient;
+
+async function approvePending() {
+  for (const { order, state } of (await desk('orders')).orders) if (state === 'pending') await desk('approve', '--order', order);
+}
 
 async function declaring() {
   await assert.rejects(inviteNew('Ann Lee', '001'), /hospital identifiers/);
@@ -143,7 +148,7 @@ async function atTheConsole(browser) {
   await kim.page.getByRole('dialog').waitFor({ state: 'detached' });
   await look('patient');
   assert.equal(await whose('L7'), await whose('004'));
-  for (const { order } of (await desk('orders')).orders) await desk('approve', '--order', order);
+  await approvePending();
   assert.deepEqual([await whose('005'), await whose('L7')], [await whose('004'), undefined]);
 
   await kim.go('patients', 'invite');
@@ -154,7 +159,34 @@ async function atTheConsole(browser) {
   await kim.press('Make the invitation');
   await kim.sees('It works once');
   assert.equal((await desk('numbers', '--number', '006')).patients[0].known_as, '王小明');
+  await namingAnEmergencyPatient(kim, look);
   assert.deepEqual(wrong, []);
+}
+
+/** The patient adds the hospital in the app after an emergency there, so it has neither their name nor a record. */
+async function namingAnEmergencyPatient(kim, look) {
+  const { identity } = await app('eve', 'start', (await net.of('h2', 'hospital', 'invite', '--role', 'patient')).invitation);
+  await app('eve', 'emergency', 'card', '--out', net.path('eve.card'));
+  await eventually('the card is active', async () => !(await app('eve', 'sync')).locks_pending, { patience: 60_000 });
+  await net.of('dr-lee', 'doctor', 'emergency', 'open', '--card', net.path('eve.card'), '--reason', 'unconscious', ...net.withPin);
+  await app('eve', 'visit', '--hospital', 'h1');
+
+  await kim.go('today');
+  await kim.sees('Ask your privacy officer which doctor used emergency access');
+  await kim.page.getByRole('table', { name: 'Records to send again' }).getByRole('link').click();
+  await kim.press('Edit name and date of birth');
+  await kim.fill("Patient's name", 'Eve Holm');
+  await kim.fill('Born', '1990-04-05');
+  await kim.confirm('Save');
+  await kim.page.getByRole('dialog').getByText('Waiting for approval').waitFor();
+  await kim.confirm('Close');
+  await approvePending();
+  await kim.press('Add a number');
+  await kim.page.getByRole('dialog').getByRole('textbox').fill('007');
+  await kim.confirm('Save');
+  await look('named');
+  await eventually('the number finds the patient', async () => (await whose('007')) === identity);
+  assert.equal((await desk('missing-care')).patients[0].known_as, 'Eve Holm');
 }
 
 await runAndReset(net, async () => {

@@ -82,6 +82,9 @@ export function PatientPage({ patient }: { patient: string }) {
   const mayChange = useMay("invite");
   const mayAudit = useMay("log");
   const known = people.get(patient);
+  // A patient who has added the hospital in their app is in no list of patients until they have a name or a record here.
+  const awaited = useReport("missing-care", known || !people.has(patient) ? undefined : {}).report?.patients;
+  const mayName = mayChange && (!!known || !!awaited?.some((one) => one.patient === patient));
   const [isNaming, setNaming] = useState(false);
   return (
     <Page title={nameIn(people, patient)} up={["patients"]}>
@@ -104,7 +107,7 @@ export function PatientPage({ patient }: { patient: string }) {
             {say("earlier_log", { date: one.last ? formatDate(one.last) : "" })}
           </a>
         ))}
-        {mayChange && known && <Button onPress={() => setNaming(true)}>{say("edit_name")}</Button>}
+        {mayName && <Button onPress={() => setNaming(true)}>{say("edit_name")}</Button>}
         {known?.replaced_by && (
           <a class="button main" href={addressOf("patients", known.replaced_by)}>
             {say("present_entry")}
@@ -116,7 +119,7 @@ export function PatientPage({ patient }: { patient: string }) {
           </a>
         )}
       </div>
-      {isNaming && known && <EditName of={known} close={() => setNaming(false)} />}
+      {isNaming && <EditName of={known ?? { patient }} close={() => setNaming(false)} />}
       {known && <Later draw={({ PaperStatus }) => <PaperStatus patient={patient} />} />}
       {known && <Later draw={({ UnconfirmedNotice }) => <UnconfirmedNotice patient={patient} />} />}
       {known && !known.born && <Later draw={({ BirthDateNotice }) => <BirthDateNotice patient={patient} />} />}
@@ -130,7 +133,7 @@ export function PatientPage({ patient }: { patient: string }) {
   );
 }
 
-function EditName({ of, close }: { of: HospitalPatientRow; close: () => void }) {
+function EditName({ of, close }: { of: Partial<HospitalPatientRow> & { patient: string }; close: () => void }) {
   const [name, setName] = useState(of.known_as ?? "");
   const [born, setBorn] = useState(of.born ?? "");
   const send = () => call("name-patient", { patient: of.patient, "known-as": name.trim(), born: born || undefined });

@@ -507,4 +507,21 @@ export const table: Record<string, Text> = {
       "{0} has sent nothing since {1}, so charts may lack its records. Check that system.",
       "{0}自 {1} 起未发来任何内容，病历可能不全。请检查该系统。",
     ],
+
+  // Daily limits of emergency access, without the name of the refusal that scripts look for.
+  "use the emergency card, or ask a doctor at another hospital to try the finger. You or your hospital have used up the attempts by fingerprint or scan until midnight UTC (emergency_limit)":
+    [
+      "use the emergency card, or ask a doctor at another hospital to try the finger. You or your hospital have used up the attempts by fingerprint or scan until midnight UTC",
+      "请使用急救卡，或请其他医院的医生尝试指纹。您或本院今天（UTC 午夜前）凭指纹或扫描文件尝试的次数已用完",
+    ],
+  "you have reached your daily limit of unlocks by emergency card, until midnight UTC; a colleague can still use the card (emergency_limit)":
+    [
+      "you have reached your daily limit of unlocks by emergency card, until midnight UTC; a colleague can still use the card",
+      "您今天（UTC 午夜前）凭急救卡解锁的次数已用完；同事仍可使用这张卡",
+    ],
+  "you have reached your daily limit of {0} searches and unlocks by fingerprint or scan, until midnight UTC; an emergency card still works, and a colleague can search or use a fingerprint (emergency_limit)":
+    [
+      "you have reached your daily limit of {0} searches and unlocks by fingerprint or scan, until midnight UTC; an emergency card still works, and a colleague can search or use a fingerprint",
+      "您今天（UTC 午夜前）查找患者及凭指纹或扫描文件解锁的次数已达 {0} 次上限；急救卡仍然可用，也可以请同事查找或使用指纹",
+    ],
 };
