@@ -79,10 +79,11 @@ export async function emergency(story, net) {
   let htxu;
   await story.step('wakes', async () => {
     await net.of('pat-a', 'patient', 'sync');
-    // Of h2, which did not answer, SUP has the request alone.
+    // Of h2, which did not answer, SUP has the request alone, and a holder has logged the read of its excerpt.
     const { accesses, complete } = await net.of('pat-a', 'patient', 'accesses');
     const found = accesses.filter((access) => access.htxu);
-    expect(complete && found.length === 6 && found.filter((access) => access.in_log).length === 5, JSON.stringify(accesses));
+    expect(complete && found.length === 7 && found.filter((access) => access.in_log).length === 6, JSON.stringify(accesses));
+    expect(found.filter((access) => access.excerpt_of === 'h2').length === 1, JSON.stringify(found));
     htxu = found.find((access) => access.kind === 'read').htxu;
     expect(found.find((access) => access.kind === 'read').on_sup, 'the reading is not found on SUP');
     return { accesses: found.length, doctor: found[0].doctor };
