@@ -60,7 +60,11 @@ async function prepare() {
 async function checkOldCardUntilNewOne(before, renewed) {
   const early = await open('dr-garcia', before.card);
   assert.match(JSON.stringify(early.entries), /Knee/);
-  assert.match(JSON.stringify(early.entries), /Letter/);
+  // The records at h1 have moved, so only the index names the letter, and it has no titles.
+  assert.deepEqual(
+    early.entries.filter(({ hospital }) => hospital === 'h1').map(({ htxm, title }) => [htxm, title]),
+    [[before.letter.htxm, 'A record without a title (documents)']],
+  );
   assert.match(JSON.stringify(early.hospitals), /has new keys at/);
   assert.ok(
     (await app('new', 'accesses')).accesses.some((one) => one.doctor.startsWith('dr-garcia') && one.kind === 'opened' && one.on_sup),
