@@ -93,10 +93,8 @@ await runAndReset(net, async () => {
   const who = 'dr-lee';
   await fetchGrant(net, await share(net, { who, patient: 'pat-a', hospital: 'h2', records: ['1.1', '3.1'] }), { who });
   assert.match((await heldChart(who)).sources.alert.text, /no longer provides some unread records \(1\)/);
-  // The index still names the two lost medicines that are not excluded.
-  const afterLoss = await emergencyChart('dr-lee');
-  for (const { name, text } of afterLoss.medicines) assert.equal(/unconfirmed/i.test(text), name !== 'Warfarin', text);
-  expectChart(afterLoss, ['Digoxin', 'Insulin', 'Warfarin'], 2, /unread records \((\d+)\)\. The list may be outdated/);
+  // The index still exposes the two lost records that are not excluded, although it has only their topic.
+  expectChart(await emergencyChart('dr-lee'), ['Warfarin'], 2, /unread records \((\d+)\)\. The list may be outdated/);
 
   for (const name of late) await prescribe(token, name);
   await feed.must(200, 'MedicationRequest/Digoxin', { method: 'DELETE', token });
