@@ -29,7 +29,7 @@ const paragraphsByOrigin = [
 ];
 const systemRuntime = /^(libc6|linux-libc|libgcc-\d+|libstdc\+\+-\d+)-dev$/;
 const ownSource = /\.(h|c|cpp|S|mjs|tsx?|css|cmake|pot?)$|^src\/browser\/port\/\w+$/;
-const ownData = /^web\/([\w-]+\.json|icon\.(png|svg))$|^src\/app\/try\/names\.json$/;
+const ownData = /^web\/([\w-]+\.json|icon\.(png|svg))$|^src\/app\/try\/(names|year\.(en|zh))\.json$/;
 
 const unique = (values) => [...new Set(values)];
 const isSharedLibrary = (file) => /\.so(\.\d+)*$/.test(file);
