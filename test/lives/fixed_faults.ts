@@ -42,5 +42,7 @@ export const fixedFaults: Record<string, string> = {
   'A hospital is not up to date until it has imported what it did in an emergency before the patient added it.': `join; firstCard;
     emergency by=staff-h4; feedWithoutNumber at=h4; addHospital at=h4 how=desk; sendAgain how=import`,
   'A hospital is not up to date until it has sent again what it did under a temporary number.':
-    'join; firstCard; feedUnidentified; merge; emergency by=staff-h4; sendAgain how=live',
+    'join; firstCard; feedUnidentified; merge keeps=own; emergency by=staff-h4; sendAgain how=live',
+  'A hospital is not up to date after a merge that keeps the temporary number.':
+    'join; firstCard; feedUnidentified; merge keeps=temporary; emergency by=staff-h4; sendAgain how=import',
 };

@@ -154,15 +154,12 @@ export const feedEvents: Events = {
       family.truth
         .recordsOf(person)
         .filter((record) => record.isUnderTemporaryNumber && numberedHospitals(family, person).includes(record.hospital))
-        .map((record) =>
-          choice({ fact: record.id }, async () => {
-            const answer = await sendMerge(
-              family.net,
-              record.hospital,
-              family.step,
-              family.subject(person, record.hospital),
-              temporaryNumber(family, record),
-            );
+        .flatMap((record) => ['own', 'temporary'].map((keeps) => ({ record, keeps })))
+        .map(({ record, keeps }) =>
+          choice({ fact: record.id, keeps }, async () => {
+            const [subject, temporary] = [family.subject(person, record.hospital), temporaryNumber(family, record)];
+            const [surviving, prior] = keeps === 'own' ? [subject, temporary] : [{ ...subject, number: temporary }, subject.number];
+            const answer = await sendMerge(family.net, record.hospital, family.step, surviving, prior);
             family.commands.push(answer.command);
             if (answer.outcome === 'refused') throw new Refused(answer);
             Object.assign(record, { isUnderTemporaryNumber: false, isOwed: true });
