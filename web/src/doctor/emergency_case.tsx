@@ -9,9 +9,9 @@ import type { Path } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say } from "../words/doctor.ts";
-import { CaseNumber } from "./case_number.tsx";
 import { ChartPage } from "./chart/page.tsx";
 import { scopeOf } from "./chart/scope.ts";
+import { CaseNumber } from "./case_number.tsx";
 import { HandOver, HandoverReceipts } from "./hand_over.tsx";
 import { RecordTitle } from "./names.tsx";
 import { call, useReport } from "./operations.ts";
@@ -155,7 +155,9 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
       <HandoverReceipts patient={of.patient} />
       <HospitalAnswers of={of.hospitals} />
       <Troubles of={{ troubles }} />
-      {reading && <Missing of={reading.missing} again={retrieve} about={(one) => keywords.get(nameOf(one)) ?? ""} />}
+      {reading && (
+        <Missing of={reading.missing} again={retrieve} about={(one) => keywords.get(nameOf(one)) ?? ""} />
+      )}
       {chart && <Records of={entries} hasSome={hasSome} isBusy={isBusy} onRead={retrieve} />}
     </>
   );
@@ -216,7 +218,9 @@ function Records({ of: unread, hasSome, isBusy, onRead }: RecordsInput) {
       {text.trim() && <p class="quiet">{say("only_titles_searched")}</p>}
       {shown.length > 0 && !isBusy && (
         <div class="actions">
-          <Button onPress={() => onRead(wanted)}>{say(chosen.length > 0 ? "read_chosen" : "read_all", { n: wanted.length })}</Button>
+          <Button onPress={() => onRead(wanted)}>
+            {say(chosen.length > 0 ? "read_chosen" : "read_all", { n: wanted.length })}
+          </Button>
         </div>
       )}
       <ul class="ticks">
@@ -224,7 +228,9 @@ function Records({ of: unread, hasSome, isBusy, onRead }: RecordsInput) {
           <li key={nameOf(entry)}>
             <Tick
               label={<RecordTitle text={entry.title} />}
-              hint={[hospitalName(entry.hospital), ...(entry.is_newer ? [say("newer_than_index")] : []), ...keywordsOf(entry)].join(" · ")}
+              hint={[hospitalName(entry.hospital), ...(entry.is_newer ? [say("newer_than_index")] : []), ...keywordsOf(entry)].join(
+                " · ",
+              )}
               isTicked={chosen.includes(nameOf(entry))}
               onTick={(isTicked) => tick(entry, isTicked)}
             />

@@ -4,7 +4,7 @@ import { wordsOf } from "./table.ts";
 export const { say, tell, table } = wordsOf({
   list: ["Records to send again", "需要补发的病历"],
   why: [
-    "This hospital may have treated these patients without adding the records to their accounts. Doctors see a warning until that is done. Ask your IT staff to import the records, or to send them again.",
+    "This hospital may have treated these patients without adding the records to their accounts. Until that is done, their charts say that records may be missing. Ask your IT staff to import the records, or to send them again.",
     "本院可能诊治过这些患者，但相关病历未存入其账户。补发之前，医生会一直看到缺失提示。请联系信息科导入或重新发送这些病历。",
   ],
   unnamed: [
