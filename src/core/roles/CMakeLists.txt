@@ -143,7 +143,7 @@ caduceus_test(roles
           people/endpoints_test.cpp messages/envelopes_test.cpp hospital/members/directories_test.cpp hospital/patients/desk_codes_test.cpp
           hospital/patients/succession_limits_test.cpp patient/account/patient_succession_test.cpp
           hospital/emergency/hospital_emergency_test.cpp hospital/patients/hospital_patients_test.cpp hospital/records/hospital_publishing_test.cpp
-          excerpt_test.cpp hospital/emergency/own_excerpts_test.cpp
+          excerpt_test.cpp hospital/emergency/own_excerpts_test.cpp hospital/restore/inherited_excerpts_test.cpp
           hospital/consent/catalogues_test.cpp hospital/consent/coverage_test.cpp hospital/consent/long_file_test.cpp
           hospital/lifecycle/console_requests_test.cpp hospital/mail/notifications_test.cpp hospital/patients/numbers_test.cpp
           hospital/patients/missing_care_test.cpp hospital/state/bars_test.cpp

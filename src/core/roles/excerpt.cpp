@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <map>
 
 #include "core/base/check.h"
 #include "core/crypto/primitives/hash.h"
@@ -21,6 +22,23 @@ Bytes32 excerpt_statement(const ExcerptChange& change) {
 }
 
 }  // namespace
+
+void Excerpt::mark_updates_by(const std::set<RecordPlace>& missing) {
+  std::map<RecordPlace, std::set<std::uint32_t>> marks;
+  for (const ExcerptUpdate& update : updates.items) {
+    if (missing.contains(update.by)) marks[update.record].insert(update.position);
+  }
+  std::set<RecordPlace> readable;
+  for (CatalogueItem& item : page.items.items) {
+    if (!has_bytes_in_excerpt(item)) continue;
+    readable.insert(item.place);
+    std::set<std::uint32_t>& outdated = marks[item.place];
+    outdated.insert(item.outdated.items.begin(), item.outdated.items.end());
+    item.outdated.items.assign(outdated.begin(), outdated.end());
+    item.outdated.items.resize(std::min(outdated.size(), CatalogueItem::most_outdated));
+  }
+  std::erase_if(updates.items, [&](const ExcerptUpdate& one) { return !readable.contains(one.record) || !readable.contains(one.by); });
+}
 
 ExcerptKeys excerpt_keys(const SecretKey& list_token) {
   return {derive_key(KeyHash::hsk, "excerpt-key", {list_token.expose()}), derive_key(KeyHash::hsk, "excerpt-token", {list_token.expose()})};

@@ -6,6 +6,8 @@
 //   reader     excerpt_keys(), list_proof() under the token, verify() the ExcerptChange, open_excerpt()
 #pragma once
 
+#include <set>
+
 #include "core/roles/catalogue_request.h"
 
 namespace caduceus::roles {
@@ -29,6 +31,10 @@ constexpr std::size_t least_excerpt_bytes = 8U << 10U, most_excerpt_bytes = 512U
 // Limits its encoding, which follows its length.
 constexpr std::size_t excerpt_room = most_excerpt_bytes - sizeof(std::uint32_t);
 
+[[nodiscard]] inline bool has_bytes_in_excerpt(const CatalogueItem& item) {
+  return (item.state == ItemState::current || item.state == ItemState::withdrawal) && !item.is_hidden && !item.is_damaged;
+}
+
 struct ExcerptRecord {
   RecordHead head{};
   Wiped<Blob<0, most_excerpt_bytes>> emr{};
@@ -36,13 +42,25 @@ struct ExcerptRecord {
   static auto fields(auto& self, auto visit) { return visit(self.head, self.emr); }
 };
 
+// Says that one of an excerpt's records updates an entry of another. A successor that removes the record marks the entry as outdated.
+struct ExcerptUpdate {
+  RecordPlace record{};
+  std::uint32_t position = 0;  // clinical::Entry::position
+  RecordPlace by{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.record, self.position, self.by); }
+};
+
 struct Excerpt {
   CataloguePage page{};  // complete, from the beginning, and without tokens, cursor or stamp
   List<ExcerptRecord, CataloguePage::most_items> records{};  // one for each item that is current or a withdrawal, and not hidden
   LostPeriods lost_periods{};
   std::uint32_t left_out = 0;  // urgent records that do not fit, are damaged or are hidden for erasure
+  List<ExcerptUpdate, most_excerpt_bytes> updates{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.page, self.records, self.lost_periods, self.left_out); }
+  static auto fields(auto& self, auto visit) { return visit(self.page, self.records, self.lost_periods, self.left_out, self.updates); }
+  // Marks the entries that these records update as possibly outdated, because the reader does not get the records.
+  void mark_updates_by(const std::set<RecordPlace>& missing);
 };
 
 // Replaces whatever is at an address with a lower number.

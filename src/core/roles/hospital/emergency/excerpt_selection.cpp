@@ -103,8 +103,8 @@ class ExcerptSelector {
     const FileRecord& record = file_.records()[i];
     std::vector<CatalogueItem>& items = draft_.excerpt.page.items.items;
     const ExcerptRecord empty{RecordHead{{}, record.htxm, {}}};
-    // Each update may become a mark.
-    const std::uint64_t beside = has_bytes ? encode(empty).size() + record.size + (updates_[i].size() * sizeof(std::uint32_t)) : 0;
+    // An update may become a mark, which is shorter.
+    const std::uint64_t beside = has_bytes ? encode(empty).size() + record.size + (updates_[i].size() * encode(ExcerptUpdate{}).size()) : 0;
     if (beside + encode(record.terms).size() > room_ || items.size() == CataloguePage::most_items) return false;
     CatalogueItem item = emergency_item(step_, file_, record, cover_.records[i], rank, reports_);
     if (!has_bytes)
@@ -118,7 +118,7 @@ class ExcerptSelector {
     if (size > room_) return false;
     room_ -= size;
     items.push_back(std::move(item));
-    listed_.push_back({i, has_bytes});
+    listed_.push_back(i);
     if (has_bytes) draft_.excerpt.records.items.push_back(empty);
     if (has_bytes) draft_.bodies.push_back({record.body, record.size});
     return true;
@@ -127,24 +127,21 @@ class ExcerptSelector {
   // Marks the entries that a missing record updates, and names no correction that is not listed.
   void mark_gaps() {
     std::set<TransactionHash> listed;
-    for (const Listed& one : listed_) listed.insert(file_.records()[one.record].htxm);
-    for (std::size_t n = 0; n < listed_.size(); ++n) {
-      CatalogueItem& item = draft_.excerpt.page.items.items[n];
+    for (const std::size_t i : listed_) listed.insert(file_.records()[i].htxm);
+    for (CatalogueItem& item : draft_.excerpt.page.items.items) {
       if (item.corrected_by && !listed.contains(*item.corrected_by)) item.corrected_by.reset();
-      if (!listed_[n].has_bytes) continue;
-      std::set<std::uint32_t> outdated(item.outdated.items.begin(), item.outdated.items.end());
-      for (const Update& update : updates_[listed_[n].record]) {
-        const bool has_room = outdated.size() < CatalogueItem::most_outdated;
-        if (has_room && is_left_out_[update.by] && update.position != clinical::RecordUpdate::no_position) outdated.insert(update.position);
-      }
-      item.outdated.items.assign(outdated.begin(), outdated.end());
     }
+    std::set<RecordPlace> missing;
+    for (const std::size_t i : listed_) {
+      for (const Update& update : updates_[i]) {
+        const RecordPlace& by = file_.records()[update.by].place;
+        if (is_left_out_[update.by]) missing.insert(by);
+        if (update.position != clinical::RecordUpdate::no_position)
+          draft_.excerpt.updates.items.push_back({file_.records()[i].place, update.position, by});
+      }
+    }
+    draft_.excerpt.mark_updates_by(missing);
   }
-
-  struct Listed {
-    std::size_t record = 0;
-    bool has_bytes = false;
-  };
 
   const WriteSet& step_;
   const std::set<TransactionHash>& unreadable_;
@@ -153,7 +150,7 @@ class ExcerptSelector {
   std::vector<ErrorReport> reports_;
   std::vector<std::vector<Update>> updates_;  // of each record
   std::vector<bool> is_selected_, is_left_out_;
-  std::vector<Listed> listed_;  // beside the page's items
+  std::vector<std::size_t> listed_;
   std::uint64_t room_ = excerpt_room;
   ExcerptDraft draft_;
 };

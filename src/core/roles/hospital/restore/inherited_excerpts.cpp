@@ -33,8 +33,6 @@ std::optional<CatalogueItem> item_at_successor(const WriteSet& step, const Patie
   return bare;
 }
 
-bool has_bytes_in_excerpt(const CatalogueItem& item) { return item.state == ItemState::current && !item.is_hidden && !item.is_damaged; }
-
 }  // namespace
 
 ConsolePage<ExcerptToHandOver> excerpts_to_hand_over(const WriteSet& step, const Identity& self, const AskExcerptsToHandOver& ask) {
@@ -70,15 +68,18 @@ bool prune_excerpt(const WriteSet& step, const Identity& self, const Identity& p
   const PatientFile file(step, self, patient, PatientFile::Facts::skipped);
   std::vector<CatalogueItem> items;
   std::set<TransactionHash> removed;
+  std::set<RecordPlace> missing;
   for (const CatalogueItem& item : excerpt.page.items.items) {
     const auto left = item.terms ? item_at_successor(step, file, patient, item) : item;
     if (left) items.push_back(*left);
     if (left == item) continue;
     removed.insert(hash_of(*item.terms));
     // A hidden record may come back, and a correction is not in this excerpt.
-    if (left && has_bytes_in_excerpt(item) && (left->is_hidden || left->state == ItemState::corrected)) ++excerpt.left_out;
+    if (left && has_bytes_in_excerpt(item) && (left->is_hidden || left->state == ItemState::corrected)) missing.insert(item.place);
   }
   excerpt.page.items.items = std::move(items);
+  excerpt.left_out += static_cast<std::uint32_t>(missing.size());
+  excerpt.mark_updates_by(missing);
   std::erase_if(excerpt.records.items, [&](const ExcerptRecord& record) { return removed.contains(record.head.htxm); });
   return !removed.empty();
 }
