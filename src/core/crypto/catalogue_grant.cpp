@@ -122,8 +122,9 @@ bool needs_record_key(const GrantTerms& terms, const Withheld& withheld, const R
                       const RecordCircumstances& circumstances) {
   if (terms.is_chosen(place)) return true;
   if (circumstances.is_released) return false;
-  if (withheld.is_old(place) && !circumstances.was_held) return true;
-  if (std::ranges::find(withheld.records.items, place, &WithheldRecord::place) != withheld.records.items.end()) return true;
+  if (circumstances.corrects_closed) return true;
+  if (withheld.is_old(place) ? !circumstances.was_held : circumstances.is_moved) return true;
+  if (withheld.names(place)) return true;
   return !terms.follows() && !circumstances.is_version_of_shared;
 }
 

@@ -28,6 +28,14 @@ struct Withheld {
   List<WithheldRecord, most_grant_records> records{};
 
   [[nodiscard]] bool is_old(const RecordPlace& place) const { return after && place <= *after; }
+  [[nodiscard]] bool names(const RecordPlace& place) const {
+    return std::ranges::find(records.items, place, &WithheldRecord::place) != records.items.end();
+  }
+  // Terms of version 3 are those of version 2 that name catalogue_place first. Earlier programs read them as version 2.
+  [[nodiscard]] bool is_version_3() const { return !records.items.empty() && records.items.front().place == catalogue_place; }
+  void set_version_3() {
+    if (!is_version_3()) records.items.insert(records.items.begin(), {catalogue_place, {}});
+  }
   static auto fields(auto& self, auto visit) { return visit(self.after, self.records); }
   friend bool operator==(const Withheld&, const Withheld&) = default;
 };

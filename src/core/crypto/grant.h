@@ -53,11 +53,13 @@ constexpr RecordPlace catalogue_place{0, 1};
 [[nodiscard]] Identity care_team();
 struct GrantTerms;  // catalogue_grant.h
 
-// What a hospital knows of a record beyond a catalogue grant's terms. Each fact can spare the reader that record's own key.
+// What a hospital knows of a record beyond a catalogue grant's terms. These facts decide whether the record needs its own key.
 struct RecordCircumstances {
   bool is_released = false;           // The patient has added it to this grant.
   bool was_held = false;              // The patient could not see it when the grant was made.
   bool is_version_of_shared = false;  // It is a new version of records that the reader can all decrypt.
+  bool is_moved = false;              // It has got its number by a move or a succession.
+  bool corrects_closed = false;       // It corrects or withdraws a record that the reader cannot decrypt.
 };
 
 struct Grant {

@@ -3,7 +3,7 @@ caduceus_library(roles
           people/directory.h people/directory_excerpt.h emergency/emergency_reasons.h emergency/emergency_right.h people/endpoints.h
           records/error_report.h emergency/exclusion.h excerpt.h grant_messages.h health_link.h storage/hospital_base_tables.h
           records/hospital_condition.h emergency/index_entries.h letter.h logged_entry.h storage/long_value.h emergency/lookup.h
-          records/lost_period.h mailbox.h people/newcomer.h outbox.h records/patient_document.h people/patient_name.h
+          records/lost_period.h mailbox.h name_tags.h people/newcomer.h outbox.h records/patient_document.h people/patient_name.h
           people/patient_standing.h people/profession.h records/record_hold.h people/record_numbers.h records/record_origin.h
           records/record_status.h replica.h people/representation.h storage/row_format.h emergency/scan_codes.h emergency/bar.h sealed_backup.h
           people/staff_actor.h storage/store_format.h storage/table_declaration.h storage/tables.h emergency/vault_slots.h
@@ -12,7 +12,7 @@ caduceus_library(roles
           messages/members.h messages/patients.h messages/records.h messages/request_list.h messages/restore.h messages/state.h
   SOURCES access_log.cpp author_request.cpp catalogue_request.cpp people/desk_code.cpp people/directory.cpp people/directory_excerpt.cpp
           emergency/emergency_right.cpp people/endpoints.cpp emergency/exclusion.cpp excerpt.cpp grant_messages.cpp health_link.cpp
-          emergency/index_entries.cpp letter.cpp emergency/lookup.cpp mailbox.cpp people/newcomer.cpp outbox.cpp people/profession.cpp
+          emergency/index_entries.cpp letter.cpp emergency/lookup.cpp mailbox.cpp name_tags.cpp people/newcomer.cpp outbox.cpp people/profession.cpp
           people/record_numbers.cpp records/record_origin.cpp records/record_status.cpp replica.cpp people/representation.cpp
           emergency/scan_codes.cpp sealed_backup.cpp storage/tables.cpp emergency/vault_slots.cpp
           excerpt_holders.cpp
@@ -33,7 +33,7 @@ caduceus_library(hospital_roles
           hospital/records/damaged_records.h hospital/records/error_reports.h hospital/records/feeds.h hospital/records/file_analysis.h
           hospital/records/file_ranking.h hospital/records/hidden_records.h hospital/records/history.h hospital/records/holds.h
           hospital/records/hospital_deliveries.h hospital/records/hospital_publishing.h hospital/records/hospital_records.h
-          hospital/records/intake.h hospital/records/key_holders.h hospital/records/mail_limit.h hospital/records/opaque_log.h
+          hospital/records/intake.h hospital/records/hidden_names.h hospital/records/key_holders.h hospital/records/mail_limit.h hospital/records/opaque_log.h
           hospital/records/patient_documents.h hospital/records/patient_file.h hospital/records/renewals.h
           hospital/records/search_index.h hospital/records/service_records.h
           hospital/patients/desk_codes.h hospital/patients/hospital_patients.h hospital/patients/hospital_sealed_backups.h

@@ -56,4 +56,20 @@ Bytes32 history_answered_subject(const Identity& reader, const TransactionHash& 
 
 Bytes32 excluded_content_subject(const RecordDigest& digest) { return hash({as_bytes("excluded content"), digest}); }
 
+Bytes32 names_due_subject(const Identity& reader, std::uint32_t number) {
+  return hash({as_bytes("names due"), encode(reader), encode(number)});
+}
+
+Bytes32 hidden_as_repeat_subject(const TransactionHash& first_version) { return hash({as_bytes("hidden as repeat"), first_version}); }
+
+Bytes32 shown_in_emergencies_subject(const TransactionHash& first_version) {
+  return hash({as_bytes("shown in emergencies"), first_version});
+}
+
+Bytes32 outdated_subject(const TransactionHash& htxm) { return hash({as_bytes("outdated"), htxm}); }
+
+Bytes32 outdated_subject(const TransactionHash& htxm, std::uint32_t position) {
+  return hash({as_bytes("outdated"), htxm, encode(position)});
+}
+
 }  // namespace caduceus::roles

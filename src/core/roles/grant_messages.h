@@ -42,5 +42,16 @@ struct CatalogueGrantContent {
 [[nodiscard]] Bytes32 released_subject(const Bytes32& policy, const TransactionHash& htxm);
 [[nodiscard]] Bytes32 history_answered_subject(const Identity& reader, const TransactionHash& last);
 [[nodiscard]] Bytes32 excluded_content_subject(const RecordDigest& digest);
+// While this is set, the hospital holds back new records from the reader unless it has the list of name tags with this number, or a later
+// one. The numbers begin at 1.
+[[nodiscard]] Bytes32 names_due_subject(const Identity& reader, std::uint32_t number);
+// Says that the wallet, and not the patient, has hidden a record from emergencies.
+[[nodiscard]] Bytes32 hidden_as_repeat_subject(const TransactionHash& first_version);
+// Says that the patient has ticked a record for emergencies.
+[[nodiscard]] Bytes32 shown_in_emergencies_subject(const TransactionHash& first_version);
+// Both together mark an entry as possibly outdated for all readers. A hospital tries only the positions below most_outdated_positions.
+[[nodiscard]] Bytes32 outdated_subject(const TransactionHash& htxm);
+[[nodiscard]] Bytes32 outdated_subject(const TransactionHash& htxm, std::uint32_t position);
+constexpr std::uint32_t most_outdated_positions = 4096;
 
 }  // namespace caduceus::roles

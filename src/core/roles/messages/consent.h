@@ -5,6 +5,7 @@
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/health_link.h"
 #include "core/roles/messages/patients.h"
+#include "core/roles/name_tags.h"
 
 namespace caduceus::roles {
 
@@ -84,6 +85,16 @@ struct AskHeldBack {
   std::optional<GrantTerms> terms{};
 
   static auto fields(auto& self, auto visit) { return visit(self.policy, self.terms); }
+};
+
+// Replaces the tags of the names that this hospital holds back from one reader, or from emergencies. A list with a lower number than the
+// stored one changes nothing. More than most_name_lists are refused with too_long.
+struct SetHiddenNames {
+  std::optional<Identity> reader{};  // the doctor, or the care team's hospital; none: emergencies
+  std::uint32_t number = 0;  // from 1 on
+  TaggedNames names{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.reader, self.number, self.names); }
 };
 
 constexpr std::size_t most_team_grants = 256;  // of one patient at the team's hospital

@@ -146,6 +146,7 @@
   X(AskAuthored,          WholeOrStreamed,                any_doctor,                    named_outage,          15, none, 66) \
   X(RevokeGrant,          Done,                           linked_patient | former_representative, nothing,               15, none, 12) \
   X(AskHeldBack,          HeldBack,                       linked_patient,                nothing,               15, consent, 0) \
+  X(SetHiddenNames,       Done,                           linked_patient,                disk_space,            15, consent, 24) \
   X(KeepTeamGrant,        PolicyHashes,                   linked_patient,                nothing,               15, consent, 2) \
   X(AskTeamGrants,        TeamGrants,                     any_doctor,                    nothing,               15, consent, 3) \
   X(AskTeamPatients,      TeamPatients,                   any_doctor,                    nothing,               15, consent, 4) \

@@ -15,6 +15,7 @@ struct RecordCover {
   bool is_in = false;
   std::optional<HeldBackReason> held_back{};
   std::set<std::uint32_t> outdated{};  // as CatalogueItem::outdated
+  bool may_tag_stops = false;  // The reader lacks this record, and may be told by stop tags which medicines it ends.
 };
 
 struct FileCover {

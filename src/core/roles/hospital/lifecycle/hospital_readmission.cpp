@@ -23,6 +23,7 @@
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/hospital/records/key_holders.h"
 #include "core/roles/hospital/records/mail_limit.h"
+#include "core/roles/hospital/records/patient_file.h"
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/counts.h"
@@ -317,6 +318,7 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
     const auto n = static_cast<std::uint32_t>(std::min<std::size_t>(records.size() - begin, most_records_in_batch));
     for (std::uint32_t i = 0; i < n; ++i) move(step, records[begin + i], patient, {batch, i + 1}, n, std::move(factors[begin + i]));
     step.put(batches_of_patients, patient, batch);
+    step.put(moved_batches, {patient, batch}, Byte{1});
   }
   for (const TransactionHash& htxm : records) move_hold(step, htxm, patient, is_desks_order, now);
   if (records.empty()) return {};

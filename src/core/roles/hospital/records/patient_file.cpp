@@ -110,9 +110,17 @@ FoundFacts found_facts(const WriteSet& step, const Identity& patient, const File
   return facts;
 }
 
+// Release 0.4.0 noted no batch, so an inherited record is also known by its terms.
+bool is_inherited_by(const Identity& hospital, const RecordTerms& terms) { return terms.hospital.name != hospital.name; }
+
 }  // namespace
 
-PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity& patient, Facts wanted) : hospital_(std::move(hospital)) {
+bool was_moved(const WriteSet& step, const Identity& hospital, const HeldRecord& record) {
+  return is_inherited_by(hospital, record.terms) || step.get(moved_batches, {record.patient, record.place.batch}).has_value();
+}
+
+PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity& patient, Facts wanted)
+    : hospital_(std::move(hospital)), patient_(patient) {
   const OutlineEnd end = outline_end(step, patient);
   const std::size_t outlined = end.rows * outline_row_records;
   const std::vector<TransactionHash> rest = after_outline(step, patient, end, SIZE_MAX);
@@ -128,7 +136,10 @@ PatientFile::PatientFile(const WriteSet& step, Identity hospital, const Identity
   if (outlined > 0) apply_erasures(step, patient);
   const auto damage = damage_of(step, patient);
   const auto holds = holds_of(step, patient);
+  std::set<std::uint32_t> moved;
+  step.for_each_under(moved_batches, encode(patient), [&](const auto& key, Byte /*value*/) { moved.insert(key.second); });
   for (FileRecord& record : records_) {
+    record.is_moved = is_inherited_by(hospital_, record.terms) || moved.contains(record.place.batch);
     if (const auto found = damage.find(record.htxm); found != damage.end()) record.damage = found->second;
     if (const auto found = holds.find(record.htxm); found != holds.end()) record.hold = found->second;
   }
@@ -172,16 +183,35 @@ void PatientFile::exclude_copies() {
   }
 }
 
-// These are the subjects_of() each record, without three hashes for each.
+// These are the subjects_of() each record. The exclusion of a repeat is the wallet's, and not the patient's.
 void PatientFile::find_exclusions() {
   const Bytes32 keeper = subject_of(hospital_);
   for (FileRecord& record : records_) {
     const Bytes32 origin = record.terms.hospital == hospital_ ? keeper : subject_of(record.terms.hospital);
-    for (const Bytes32& subject : {revisions_.first_version(record.htxm), keeper, origin}) {
+    const TransactionHash first = revisions_.first_version(record.htxm);
+    record.is_hidden_as_repeat = is_set(hidden_as_repeat_subject(first));
+    record.is_shown_in_emergencies = is_set(shown_in_emergencies_subject(first));
+    for (const Bytes32& subject : {first, keeper, origin}) {
+      if (record.is_hidden_as_repeat && subject == first) continue;
       if (const auto found = choices_.find(subject); found != choices_.end())
         record.excluded_since = std::min(found->second, record.excluded_since.value_or(found->second));
     }
   }
+}
+
+std::optional<Time> PatientFile::set_since(const Bytes32& subject) const {
+  const auto found = choices_.find(subject);
+  return found == choices_.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::set<std::uint32_t> PatientFile::outdated_entries(const FileRecord& record) const {
+  if (!has_choices() || !is_set(outdated_subject(record.htxm))) return {};
+  constexpr std::uint64_t least_entry_bytes = 8;
+  std::set<std::uint32_t> positions;
+  for (std::uint32_t i = 0; i < most_outdated_positions && i <= record.size / least_entry_bytes; ++i) {
+    if (is_set(outdated_subject(record.htxm, i))) positions.insert(i);
+  }
+  return positions;
 }
 
 std::optional<std::size_t> PatientFile::index_of(std::uint64_t number) const {

@@ -25,6 +25,11 @@ inline constexpr Table<std::pair<Identity, RecordPlace>, clinical::RecordFacts> 
   return {static_cast<std::uint32_t>(number >> 32U), static_cast<std::uint32_t>(number)};
 }
 
+// Has the batches that a move or a succession has filled. Such a batch has no other record.
+inline constexpr Table<std::pair<Identity, std::uint32_t>, Byte> moved_batches{hospital_table::moved_batches};
+// Says whether a record has got its number at this hospital by a move or a succession.
+[[nodiscard]] bool was_moved(const WriteSet& step, const Identity& hospital, const HeldRecord& record);
+
 enum class Medium : std::uint8_t { fhir, text, picture, other };
 constexpr bool is_known(Medium medium) { return medium <= Medium::other; }
 
@@ -48,11 +53,14 @@ struct FileRecord {
   std::uint32_t derivation = clinical::derivation_version;
   // These follow from the rest of the file, and are not stored.
   RecordState state = RecordState::current;
-  std::optional<Time> excluded_since{};  // from emergencies
+  std::optional<Time> excluded_since{};  // from emergencies, by the patient's own choice
+  bool is_hidden_as_repeat = false;  // from emergencies, by the wallet
+  bool is_shown_in_emergencies = false;  // by the patient's tick
+  bool is_moved = false;  // as RecordCircumstances::is_moved
   std::optional<RecordDamage> damage{};
   RecordHold hold{};
 
-  [[nodiscard]] bool is_for_emergencies() const { return !is_notice && !excluded_since; }
+  [[nodiscard]] bool is_for_emergencies() const { return !is_notice && !excluded_since && !is_hidden_as_repeat; }
   static auto fields(auto& self, auto visit) {
     return visit(self.place, self.htxm, self.terms, self.body, self.title, self.medium, self.size, self.is_erased, self.is_hidden,
                  self.is_notice, self.is_imported, self.digest, self.replaces, self.withdraws, self.keywords, self.derivation);
@@ -70,6 +78,7 @@ class PatientFile {
   PatientFile(const WriteSet& step, Identity hospital, const Identity& patient, Facts wanted = Facts::read);
 
   [[nodiscard]] const Identity& hospital() const { return hospital_; }
+  [[nodiscard]] const Identity& patient() const { return patient_; }
   [[nodiscard]] const std::vector<FileRecord>& records() const { return records_; }  // by number
   [[nodiscard]] const Revisions& revisions() const { return revisions_; }
   // Returns null for a record that awaits its analysis. REQUIRES: the facts were read.
@@ -84,6 +93,9 @@ class PatientFile {
 
   [[nodiscard]] bool has_choices() const { return !choices_.empty(); }
   [[nodiscard]] bool is_set(const Bytes32& subject) const { return choices_.contains(subject); }
+  [[nodiscard]] std::optional<Time> set_since(const Bytes32& subject) const;
+  // Returns the positions of the entries that the patient's wallet has marked as possibly outdated.
+  [[nodiscard]] std::set<std::uint32_t> outdated_entries(const FileRecord& record) const;
 
  private:
   void apply_erasures(const WriteSet& step, const Identity& patient);
@@ -91,7 +103,7 @@ class PatientFile {
   void exclude_copies();
   void find_exclusions();
 
-  Identity hospital_;
+  Identity hospital_, patient_;
   std::vector<FileRecord> records_;
   std::vector<std::optional<clinical::RecordFacts>> facts_;
   Revisions revisions_;

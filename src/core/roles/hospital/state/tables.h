@@ -168,6 +168,9 @@
   X(221, health_link_files, backed_up)         \
   X(222, links_of_patients, backed_up)         \
   X(223, links_by_expiry, backed_up)           \
+  X(196, hidden_names, backed_up)              \
+  X(197, name_matches, backed_up)              \
+  X(198, moved_batches, backed_up)             \
   X(226, record_digests, backed_up)            \
   X(227, author_reads, backed_up)              \
   X(229, team_grants, backed_up)               \
