@@ -56,8 +56,8 @@ Bytes32 history_answered_subject(const Identity& reader, const TransactionHash& 
 
 Bytes32 excluded_content_subject(const RecordDigest& digest) { return hash({as_bytes("excluded content"), digest}); }
 
-Bytes32 names_due_subject(const Identity& reader, std::uint32_t number) {
-  return hash({as_bytes("names due"), encode(reader), encode(number)});
+Bytes32 names_due_subject(const Identity& hospital, const Identity& reader, std::uint32_t number) {
+  return hash({as_bytes("names due"), encode(hospital), encode(reader), encode(number)});
 }
 
 Bytes32 hidden_as_repeat_subject(const TransactionHash& first_version) { return hash({as_bytes("hidden as repeat"), first_version}); }

@@ -44,7 +44,7 @@ struct CatalogueGrantContent {
 [[nodiscard]] Bytes32 excluded_content_subject(const RecordDigest& digest);
 // While this is set, the hospital holds back new records from the reader unless it has the list of name tags with this number, or a later
 // one. The numbers begin at 1.
-[[nodiscard]] Bytes32 names_due_subject(const Identity& reader, std::uint32_t number);
+[[nodiscard]] Bytes32 names_due_subject(const Identity& hospital, const Identity& reader, std::uint32_t number);
 // Says that the wallet, and not the patient, has hidden a record from emergencies.
 [[nodiscard]] Bytes32 hidden_as_repeat_subject(const TransactionHash& first_version);
 // Says that the patient has ticked a record for emergencies.
