@@ -7,7 +7,7 @@ caduceus_library(roles
           people/patient_standing.h people/profession.h records/record_hold.h people/record_numbers.h records/record_origin.h
           records/record_status.h replica.h people/representation.h storage/row_format.h emergency/scan_codes.h emergency/bar.h sealed_backup.h
           people/staff_actor.h storage/store_format.h storage/table_declaration.h storage/tables.h emergency/vault_slots.h
-          excerpt_holders.h
+          excerpt_holders.h emergency/stop_tags.h
           messages/audit.h messages/consent.h messages/emergency.h messages/envelopes.h messages/lifecycle.h messages/mail.h
           messages/members.h messages/patients.h messages/records.h messages/request_list.h messages/restore.h messages/state.h
   SOURCES access_log.cpp author_request.cpp catalogue_request.cpp people/desk_code.cpp people/directory.cpp people/directory_excerpt.cpp
@@ -15,7 +15,7 @@ caduceus_library(roles
           emergency/index_entries.cpp letter.cpp emergency/lookup.cpp mailbox.cpp name_tags.cpp people/newcomer.cpp outbox.cpp people/profession.cpp
           people/record_numbers.cpp records/record_origin.cpp records/record_status.cpp replica.cpp people/representation.cpp
           emergency/scan_codes.cpp sealed_backup.cpp storage/tables.cpp emergency/vault_slots.cpp
-          excerpt_holders.cpp
+          excerpt_holders.cpp emergency/stop_tags.cpp
           messages/audit.cpp messages/consent.cpp messages/emergency.cpp messages/envelopes.cpp messages/lifecycle.cpp messages/mail.cpp
           messages/records.cpp
   USES med sup clinical)
@@ -43,7 +43,7 @@ caduceus_library(hospital_roles
           hospital/patients/succession_limits.h
           hospital/audit/audit_index.h hospital/audit/doctors_release.h hospital/audit/earlier_log.h hospital/audit/emergency_review.h
           hospital/audit/staff_log.h
-          hospital/emergency/emergency_writes.h
+          hospital/emergency/emergency_writes.h hospital/consent/emergency_cover.h hospital/consent/file_cover.h hospital/consent/stop_keys.h
           hospital/consent/authorship.h hospital/consent/catalogue_chain.h hospital/consent/catalogues.h hospital/consent/circumstances.h
           hospital/consent/coverage.h hospital/consent/health_links.h hospital/consent/hospital_sharing.h
           hospital/consent/protocol_3_readers.h hospital/consent/rights.h hospital/consent/stamp_cache.h hospital/consent/team_grants.h

@@ -10,6 +10,8 @@ namespace {
 constexpr std::string_view catalogue_purpose = "catalogue";
 constexpr std::string_view catalogue_page_purpose = "catalogue-page";
 
+RightId stop_tags_right() { return hash({as_bytes("stop tags")}); }
+
 // Returns the licence in the query's right, if it shows one that has to be verified.
 const SignedLicence* shown_licence(const CatalogueQuery& query) {
   if (!query.shown) return nullptr;
@@ -22,6 +24,23 @@ Bytes32 page_statement(const CatalogueRequest& request, ByteView answer) {
   Bytes32 statement = hash({hash({encode(request)}), answer});
   declassify(statement);  // a hash says nothing of the page's tokens
   return statement;
+}
+
+// The tags follow the lost periods, which therefore cannot be omitted.
+void append_stop_tags(SecretBytes& body, const CatalogueAnswer& answer) {
+  if (!answer.lost_periods.value) body.append(encode(LostPeriods{}));
+  for (const CatalogueResult& result : answer.results.items) {
+    if (const auto* const page = std::get_if<CataloguePage>(&result)) body.append(encode(page->stop_tags));
+  }
+}
+
+Checked<void> read_stop_tags(Reader& reader, CatalogueAnswer& answer) {
+  if (answer.lost_periods.value && answer.lost_periods.value->items.empty()) answer.lost_periods = {};
+  if (reader.left() == 0) return {};
+  for (CatalogueResult& result : answer.results.items) {
+    if (auto* const page = std::get_if<CataloguePage>(&result)) TRY_VOID(caduceus::read(reader, page->stop_tags));
+  }
+  return {};
 }
 
 }  // namespace
@@ -46,6 +65,8 @@ RightId right_id(const ShownRight& right, const Identity& reader) {
   return author_right_id(std::get<AuthorRight>(right).patient, reader);
 }
 
+bool CatalogueRequest::wants_stop_tags() const { return !queries.items.empty() && queries.items.back().right == stop_tags_right(); }
+
 Checked<void> CatalogueRequest::check() const {
   std::size_t shown = 0;
   for (const CatalogueQuery& query : queries.items) {
@@ -65,7 +86,7 @@ std::size_t queries_that_fit(std::span<const CatalogueQuery> queries) {
   for (const CatalogueQuery& query : queries) {
     bytes += encode(query).size();
     if (shown_licence(query) != nullptr) ++shown;
-    if (count == CatalogueRequest::most_queries || bytes > most_catalogue_bytes || shown > CatalogueRequest::most_shown) break;
+    if (count + 1 == CatalogueRequest::most_queries || bytes > most_catalogue_bytes || shown > CatalogueRequest::most_shown) break;
     ++count;
   }
   return count;
@@ -88,10 +109,11 @@ Checked<void> CataloguePage::check() const {
 
 Checked<CatalogueRequester> CatalogueRequester::begin(const G1& ppub, const SigningKey& reader, const SignedLicence& licence,
                                                       const Party& hospital, std::vector<CatalogueQuery> queries, Time now, Rng& rng,
-                                                      bool wants_stamps) {
+                                                      bool wants_stamps, bool wants_stop_tags) {
   if (queries.empty() && !wants_stamps) return reject(Reject::too_short);
   if (queries_that_fit(queries) < queries.size()) return reject(Reject::too_long);
   if (licence.licence.doctor != reader.identity) return reject(Reject::request_licence);
+  if (wants_stop_tags && !queries.empty()) queries.push_back({stop_tags_right()});
   CatalogueRequester requester;
   requester.hospital_ = hospital.key;
   requester.reply_ = SealingKey::random(reader.identity, rng);
@@ -110,8 +132,14 @@ Checked<CatalogueAnswer> CatalogueRequester::open(const G1& ppub, const SealedTo
   TRY_VOID(caduceus::read(reader, signature));
   const ByteView body = plain.expose().last(reader.left());
   TRY_VOID(caduceus::verify(ppub, hospital_, catalogue_page_purpose, page_statement(request_, body), signature));
-  TRY(CatalogueAnswer opened, decode<CatalogueAnswer>(body));
+  CatalogueAnswer opened;
+  TRY_VOID(caduceus::read(reader, opened));
   if (opened.results.items.size() != request_.queries.items.size()) return reject(Reject::catalogue_page);
+  if (request_.wants_stop_tags()) {
+    TRY_VOID(read_stop_tags(reader, opened));
+    opened.results.items.pop_back();
+  }
+  if (reader.left() > 0) return reject(Reject::trailing_bytes);
   return opened;
 }
 
@@ -129,7 +157,8 @@ Checked<void> verify(const G1& ppub, const Identity& self, const CatalogueReques
 
 SealedTo seal_catalogue_answer(const G1& ppub, const SigningKey& hospital, const CatalogueRequest& request, const CatalogueAnswer& answer,
                                Rng& rng) {
-  const SecretBytes body = encode_secret(answer);
+  SecretBytes body = encode_secret(answer);
+  if (request.wants_stop_tags()) append_stop_tags(body, answer);
   SecretBytes plain = encode_secret(sign(ppub, hospital, catalogue_page_purpose, page_statement(request, body.expose()), rng));
   plain.append(body.expose());
   return seal_to(request.reader(), request.reply_key, catalogue_page_purpose, plain.expose(), rng);

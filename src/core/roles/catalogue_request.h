@@ -9,6 +9,7 @@
 #include "core/clinical/select/rank.h"
 #include "core/crypto/catalogue_grant.h"
 #include "core/roles/emergency/emergency_right.h"
+#include "core/roles/emergency/stop_tags.h"
 #include "core/roles/letter.h"
 #include "core/roles/people/patient_name.h"
 #include "core/roles/people/patient_standing.h"
@@ -76,13 +77,15 @@ struct CatalogueRequest {
   Signature signature{};
 
   [[nodiscard]] const Identity& reader() const { return licence.licence.doctor; }
+  // A reader asks for stop tags by a last query for a reserved right. Every hospital refuses that query, whether or not it has tags.
+  [[nodiscard]] bool wants_stop_tags() const;
   static auto fields(auto& self, auto visit) {
     return visit(self.hospital, self.time, self.licence, self.reply_key, self.queries, self.wants_stamps, self.signature);
   }
   // Errors: too_long above most_shown; right_unknown if a shown right has another id, request_licence if it has another licence.
   [[nodiscard]] Checked<void> check() const;
 };
-// Returns how many of the first queries fit one request.
+// Returns how many of the first queries fit one request, together with the one that asks for stop tags.
 [[nodiscard]] std::size_t queries_that_fit(std::span<const CatalogueQuery> queries);
 
 // The first four have the numbers of RecordState.
@@ -147,6 +150,8 @@ struct CataloguePage {
   std::uint16_t settled_names = 0;  // how many earlier names the hospital knows; 0 if records wait under one
   RegisterNote note{};  // for every right, unless an emergency is excluded here
   HoldGaps hold_gaps{};  // of a grant
+  // These are not encoded with the page: they follow the answer, and only if the request wants them. A page without them changes none.
+  std::optional<StopTags> stop_tags{};
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_from_beginning, self.items, self.tokens, self.cursor, self.has_more, self.lost, self.outdated_tags,
@@ -177,11 +182,11 @@ class CatalogueRequester {
   // Errors: too_short if nothing is asked; too_long unless all queries fit; those of CatalogueRequest::check().
   [[nodiscard]] static Checked<CatalogueRequester> begin(const G1& ppub, const SigningKey& reader, const SignedLicence& licence,
                                                          const Party& hospital, std::vector<CatalogueQuery> queries, Time now, Rng& rng,
-                                                         bool wants_stamps = false);
+                                                         bool wants_stamps = false, bool wants_stop_tags = false);
 
   [[nodiscard]] const CatalogueRequest& request() const { return request_; }
   [[nodiscard]] const SealedTo& sealed() const { return sealed_; }
-  // Returns one result for each query. Errors: sealed_invalid, signature_…, catalogue_page, and those of decode().
+  // Returns one result for each query that begin() was given. Errors: sealed_invalid, signature_…, catalogue_page, and those of decode().
   [[nodiscard]] Checked<CatalogueAnswer> open(const G1& ppub, const SealedTo& answer) const;
 
  private:

@@ -58,7 +58,9 @@ struct Excerpt {
   std::uint32_t left_out = 0;  // urgent records that do not fit, are damaged or are hidden for erasure
   List<ExcerptUpdate, most_excerpt_bytes> updates{};
 
-  static auto fields(auto& self, auto visit) { return visit(self.page, self.records, self.lost_periods, self.left_out, self.updates); }
+  static auto fields(auto& self, auto visit) {
+    return visit(self.page, self.records, self.lost_periods, self.left_out, self.updates, self.page.stop_tags);
+  }
   // Marks the entries that these records update as possibly outdated, because the reader does not get the records.
   void mark_updates_by(const std::set<RecordPlace>& missing);
 };

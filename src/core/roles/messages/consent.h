@@ -97,6 +97,14 @@ struct SetHiddenNames {
   static auto fields(auto& self, auto visit) { return visit(self.reader, self.number, self.names); }
 };
 
+// Gives the hospital the key with which it makes the caller's stop tags (core/roles/emergency/stop_tags.h).
+struct SetStopKey {
+  Wiped<Bytes32> key{};  // K_S
+  bool is_everywhere = false;  // all linked hospitals have acknowledged it; a later request cannot take that back
+
+  static auto fields(auto& self, auto visit) { return visit(self.key, self.is_everywhere); }
+};
+
 constexpr std::size_t most_team_grants = 256;  // of one patient at the team's hospital
 using PolicyHashes = List<Bytes32, most_team_grants>;
 

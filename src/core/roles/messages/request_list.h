@@ -151,6 +151,7 @@
   X(AskTeamGrants,        TeamGrants,                     any_doctor,                    nothing,               15, consent, 3) \
   X(AskTeamPatients,      TeamPatients,                   any_doctor,                    nothing,               15, consent, 4) \
   X(SearchByNumber,       NumberSearchResult,             own_doctor,                    nothing,               15, consent, 34) \
+  X(SetStopKey,           Done,                           linked_patient,                nothing,               15, consent, 25) \
   X(AskMarks,             ReadMarks,                      any_doctor,                    nothing,               15, consent, 5) \
   X(AskStatuses,          SignedStatuses,                 any_doctor,                    nothing,               15, none, 37) \
   X(AskEnded,             EndedRights,                    any_doctor,                    nothing,               15, none, 45) \

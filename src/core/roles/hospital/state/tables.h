@@ -93,6 +93,7 @@
   X(112, kept_calls, backed_up)                \
   X(113, bound_keys, backed_up)                \
   X(114, excluded_subjects, backed_up)         \
+  X(109, stop_keys, backed_up)                 \
   X(115, erased_records, backed_up)            \
   X(116, listed_emergencies, backed_up)        \
   X(99, emergency_writes, backed_up)           \
