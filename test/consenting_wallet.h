@@ -40,7 +40,7 @@ struct ConsentingWallet : PatientTest {
     return step([&](WriteSet& one) { return give_consent(one, self, choice, Sharing::now, world.rng); });
   }
   std::vector<GrantView> extend(const GrantView& given, RecordNames records) {
-    ConsentChoice choice = must(extension_of({&given, 1}, Sharing::now));
+    ConsentChoice choice = must(extension_of(view(), {&given, 1}, Sharing::now));
     choice.chosen = std::move(records);
     return must(step([&](WriteSet& one) { return extend_consent(one, self, {&given, 1}, choice, Sharing::now + 1, world.rng); }));
   }

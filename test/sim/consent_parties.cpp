@@ -449,7 +449,7 @@ void Parties::give_grants() {
   constexpr std::array topics{Theirs::allergies, Theirs::medicines, Theirs::problems, Theirs::results};
   const std::span<const Permit> permits = std::span(model_.grants).subspan(grants_.size());
   wallet::ConsentChoice choice{people().holder(permits[0].holder), "step " + std::to_string(model_.now), time_of(permits[0].until), 100};
-  choice.is_version_2 = !permits[0].is_older || bug_ == "widen-older-grant";
+  if (permits[0].is_older && bug_ != "widen-older-grant") choice.version = 1;
   for (const Permit& one : permits) {
     for (const Id r : one.chosen) choice.chosen.insert(name_of(r));
     if (bug_ != "forget-unticked") std::ranges::for_each(one.unticked, [&](Id r) { choice.withheld.insert(name_of(r)); });
@@ -514,7 +514,7 @@ void Parties::take_back(Id holder, Id record) {
 void Parties::release(Id grant, Id record) {
   WriteSet step(*wallet_);
   const auto given = std::span(grants_).subspan(grant, 1);
-  wallet::ConsentChoice choice = wallet::extension_of(given, now()).value();
+  wallet::ConsentChoice choice = wallet::extension_of(step, given, now()).value();
   choice.chosen.insert(name_of(record));
   CHECK(wallet::extend_consent(step, people().patient, given, choice, now(), rng_).value().empty());
   wallet_->apply(step);

@@ -119,6 +119,7 @@ caduceus_library(patient_roles
           patient/consent/sharing_choices.h patient/records/patient_error_reports.h patient/records/document_copies.h
           patient/records/export_parts.h patient/records/photo_metadata.h patient/records/lost_records.h patient/records/record_queue.h
           patient/session/own_standings.h patient/consent/packed_terms.h patient/patient_letters.h patient/session/family_members.h
+          patient/consent/name_lists.h
           patient/emergency/patient_matching.h patient/records/patient_records.h patient/account/patient_recovery.h
           patient/records/patient_history.h patient/emergency/patient_locks.h patient/session/patient_notifications.h
   SOURCES patient/session/patient.cpp patient/account/patient_succession.cpp patient/records/earlier_logs.cpp
@@ -130,7 +131,7 @@ caduceus_library(patient_roles
           patient/consent/shared_records.cpp patient/consent/sharing_choices.cpp patient/records/patient_error_reports.cpp
           patient/records/document_copies.cpp patient/records/export_parts.cpp patient/records/photo_metadata.cpp
           patient/records/lost_records.cpp patient/records/record_queue.cpp patient/session/own_standings.cpp
-          patient/consent/packed_terms.cpp patient/emergency/patient_index.cpp patient/patient_letters.cpp
+          patient/consent/packed_terms.cpp patient/emergency/patient_index.cpp patient/patient_letters.cpp patient/consent/name_lists.cpp
           patient/emergency/patient_matching.cpp patient/records/patient_records.cpp patient/account/patient_recovery.cpp
           patient/emergency/patient_slot_upkeep.cpp patient/records/patient_history.cpp patient/emergency/patient_locks.cpp
   USES roles)

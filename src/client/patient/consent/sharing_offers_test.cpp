@@ -153,7 +153,7 @@ TEST_F(OffersToShare, have_history_until_it_is_shared_or_declined_and_the_hospit
 
 TEST_F(OffersToShare, have_a_consent_with_older_terms_once_and_its_extensions_keep_them) {
   ConsentChoice choice = choice_of({arrives().name()});
-  choice.is_version_2 = false;
+  choice.version = 1;
   const GrantView given = must(give(choice)).at(0);
   RecordNames many;
   while (many.size() < 20) many.insert(arrives().name());

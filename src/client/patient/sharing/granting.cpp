@@ -313,7 +313,7 @@ Result<Reported<ExtendedConsent>> run_extend(Wallet& wallet, const ExtendInput& 
   // Another device may have revoked the consent.
   if (const auto current = replicate(wallet, report.troubles); !current) report.troubles.push_back(current.error());
   TRY(const std::vector<pat::GrantView> consent, input.grant.consent(wallet, "the grant was not made"_t));
-  auto choice = pat::extension_of(consent, wall_clock());
+  auto choice = pat::extension_of(wallet.step(), consent, wall_clock());
   if (!choice)
     return choice.error() == Reject::right_unknown
                ? failure("This device does not know yet what the grant covers; it may include later records."_t)

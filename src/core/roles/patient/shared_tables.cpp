@@ -7,6 +7,7 @@
 #include "core/roles/patient/audit/patient_bars.h"
 #include "core/roles/patient/audit/patient_news.h"
 #include "core/roles/patient/consent/consents.h"
+#include "core/roles/patient/consent/name_lists.h"
 #include "core/roles/patient/consent/own_links.h"
 #include "core/roles/patient/consent/patient_grants.h"
 #include "core/roles/patient/emergency/card_details.h"
@@ -46,6 +47,7 @@ Rank rank_of(const HeldDispute& dispute) {
 Rank rank_of(const Bar& bar) { return (2 * bar.time.value()) + (bar.is_lifted ? 0U : 1U); }  // as Bar::replaces()
 Rank rank_of(const ReportedAccess& reported) { return milestones({reported.is_compared}); }
 Rank rank_of(const OwnLink& link) { return milestones({link.is_over, link.revocation != LinkRevocation::none, !link.url.value.empty()}); }
+Rank rank_of(const NameList& list) { return list.number; }
 Rank rank_of(const NewestCode& newest) { return newest.drawn.value(); }
 Rank rank_of(const OwnChoice& choice) { return 2 * choice.made.value() + (choice.confirmed ? 1U : 0U); }
 Rank rank_of(const HeldExclusion& held) { return held.exclusion.time.value(); }

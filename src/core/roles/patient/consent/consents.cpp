@@ -23,11 +23,12 @@ std::vector<RecordPlace> numbers_at(const RecordNames& records, const Identity& 
 }
 
 // Mail brings records ahead of the cursor. They count as old while none is missing between them. One beyond a gap, which
-// the patient saw and did not choose, has to be named.
+// the patient saw and did not choose, has to be named. Version 3 names no old repeat, since the hospital would hide all its names.
 Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Identity& hospital) {
   const std::optional<RecordPlace> cursor = cursor_at(step, hospital).after;
   Withheld withheld;
   std::vector<TransactionHash> named;
+  std::map<RecordPlace, RecordDigest> digests;
   RecordPlace next{1, 1};
   step.for_each_under(held_records, encode(hospital), [&](const RecordName& name, const HeldRecord& record) {
     const RecordPlace& place = name.place;
@@ -36,18 +37,21 @@ Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Id
       withheld.after = place;
       next = place.index < record.notice.batch_size ? RecordPlace{place.batch, place.index + 1} : RecordPlace{place.batch + 1, 1};
     }
-    if (!choice.chosen.contains(name) && (choice.withheld.contains(name) || !withheld.is_old(place))) named.push_back(record.htxm());
+    const bool hides_names = choice.withheld.contains(name) && !(choice.version >= 3 && choice.repeats.contains(name));
+    if (!choice.chosen.contains(name) && (hides_names || !withheld.is_old(place))) named.push_back(record.htxm());
     return true;
   });
   // A restore can make an earlier version current again, or have it sent anew.
-  std::map<RecordPlace, TransactionHash> versions;
   for (const TransactionHash& newest : named) {
     for (const TransactionHash& htxm : versions_up_to(step, newest)) {
       const auto name = step.get(records_by_hash, htxm);
-      if (name && name->hospital == hospital && !choice.chosen.contains(*name)) versions.emplace(name->place, htxm);
+      if (name && name->hospital == hospital && !choice.chosen.contains(*name))
+        digests.emplace(name->place, held_digest(step, htxm).value_or(RecordDigest{}));
     }
   }
-  for (const auto& [place, htxm] : versions) withheld.records.items.push_back({place, held_digest(step, htxm).value_or(RecordDigest{})});
+  for (const RecordPlace& place : numbers_at(choice.for_safety, hospital)) digests.emplace(place, RecordDigest{});
+  for (const auto& [place, digest] : digests) withheld.records.items.push_back({place, digest});
+  if (choice.version >= 3) withheld.set_version_3();
   return withheld;
 }
 
@@ -56,12 +60,12 @@ Checked<void> add_drafts(const WriteSet& step, const ConsentChoice& choice, cons
   if (is_partly_loaded(step, hospital)) return reject(Reject::records_loading);
   const std::vector<RecordPlace> chosen = numbers_at(choice.chosen, hospital);
   GrantDraft draft{hospital, {}, withheld_at(step, choice, hospital)};
-  if (choice.is_version_2) draft.terms.set_version_2();
+  if (choice.version >= 2) draft.terms.set_version_2();
   if (choice.followed.contains(hospital)) draft.terms.topics = choice.topics;
   if (choice.reader.role == Role::hospital) draft.terms.team = choice.reader;
   if (draft.withheld.records.items.size() + most_records_at_once > most_grant_records) return reject(Reject::too_long);
   const std::size_t room = most_grant_records - draft.withheld.records.items.size();
-  if (chosen.empty() && (draft.terms.follows() || hospital == choice.reader)) all.push_back(draft);
+  if (chosen.empty()) all.push_back(draft);
   for (std::size_t i = 0; i < chosen.size(); ++i) {
     if (i % room == 0) all.push_back(draft);
     all.back().terms.chosen.items.push_back(chosen[i]);
@@ -101,14 +105,15 @@ Checked<void> send_catalogue_grants(WriteSet& step, const PatientSelf& self, std
     const auto doctor = step.get(correspondents, grant.reader());
     if (!agreement || !agreement->is_active() || !doctor) return reject(Reject::agreement_unknown);
     TRY(CatalogueGrantContent content, grant_content(step, grant));
-    content.question = answered;
+    if (!grant.is_without_records()) content.question = answered;
     content.patient = patient;
     send_letter(step, self, *doctor, seal_grant(self.identity(), grant.reader(), agreement->keys(), content, rng), now, rng);
   }
   return {};
 }
 
-// `answered` is the request that the messages name. The doctor counts an answer's grants, so an extension names none.
+// `answered` is the request that the messages name. The doctor counts an answer's grants, so an extension names none. Nor does a grant
+// without records, whose hospital the doctor may not have asked for.
 Checked<std::vector<GrantView>> issue_drafts(WriteSet& step, const PatientSelf& self, const ConsentChoice& choice,
                                              std::span<const GrantDraft> drafts, const QuestionId& answered, Time now, Rng& rng) {
   if (choice.purpose.empty() || choice.purpose.size() > 64) return reject(Reject::too_long);
@@ -130,10 +135,13 @@ Checked<std::vector<GrantView>> issue_drafts(WriteSet& step, const PatientSelf& 
 Checked<void> close_as_granted(WriteSet& step, const PatientSelf& self, const ConsentChoice& choice, std::span<const GrantDraft> drafts,
                                Time now, Rng& rng) {
   TRY(HeldQuestion request, open_question(step, choice.question));
-  const auto is_asked_for = [&](const GrantDraft& one) { return request.scoped.value || one.hospital == request.question.hospital; };
+  const auto has_records = [](const GrantDraft& one) { return one.terms.follows() || !one.terms.chosen.items.empty(); };
+  const auto is_asked_for = [&](const GrantDraft& one) {
+    return request.scoped.value || one.hospital == request.question.hospital || !has_records(one);
+  };
   if (request.doctor != choice.reader || !std::ranges::all_of(drafts, is_asked_for)) return reject(Reject::request_unknown);
   if (request.scoped.value) {
-    const GrantCount count{choice.question, static_cast<std::uint32_t>(drafts.size())};
+    const GrantCount count{choice.question, static_cast<std::uint32_t>(std::ranges::count_if(drafts, has_records))};
     send_letter(step, self, *step.get(correspondents, choice.reader), count, now, rng);
   }
   request.state = QuestionState::granted;
@@ -141,17 +149,17 @@ Checked<void> close_as_granted(WriteSet& step, const PatientSelf& self, const Co
   return {};
 }
 
-// Takes out of the choice what this grant covers, or can be made to cover. Each release costs an entry on SUP.
+// Takes out of the choice what this grant covers, or can be made to cover. Each release costs an entry on SUP, and opens the record's names.
 Checked<void> extend_grant(WriteSet& step, const GrantView& grant, ConsentChoice& choice, Time now) {
   constexpr std::size_t most_released = 16;
   if (has_lapsed(step, grant)) return {};
   for (const RecordPlace& place : grant.chosen()) choice.chosen.erase({grant.hospital(), place});
   if (grant.topics() != 0) choice.followed.erase(grant.hospital());
   const std::vector<RecordPlace> added = numbers_at(choice.chosen, grant.hospital());
-  if (!grant.terms || added.size() > most_released) return {};
+  if (!grant.terms || grant.is_without_records() || added.size() > most_released) return {};
   for (const RecordPlace& place : added) {
     TRY(const HeldRecord record, record_at(step, {grant.hospital(), place}));
-    if (release(step, grant.held.policy, record, now)) choice.chosen.erase(record.name());
+    if (!choice.for_safety.contains(record.name()) && release(step, grant.held.policy, record, now)) choice.chosen.erase(record.name());
   }
   return {};
 }
@@ -251,31 +259,32 @@ Checked<std::vector<GrantDraft>> draft_grants(const WriteSet& step, const Consen
     if (!with_records.contains(hospital)) TRY_VOID(add_drafts(step, choice, hospital, all));
   }
   if (all.empty()) return reject(Reject::policy_records);
+  for (const Identity& hospital : choice.included) {
+    // The consent does not wait for these grants, which cover no record.
+    if (!with_records.contains(hospital) && !choice.followed.contains(hospital)) std::ignore = add_drafts(step, choice, hospital, all);
+  }
   return all;
 }
 
 Checked<std::vector<GrantView>> give_consent(WriteSet& step, const PatientSelf& self, const ConsentChoice& choice, Time now, Rng& rng) {
   if (choice.reader.role == Role::hospital) TRY_VOID(visit_at(step, choice.reader));
-  TRY(auto drafts, draft_grants(step, choice));
-  // The consent does not wait for this grant, which covers no record.
-  if (choice.reader.role == Role::hospital && choice.followed.empty() && numbers_at(choice.chosen, choice.reader).empty())
-    std::ignore = add_drafts(step, choice, choice.reader, drafts);
+  TRY(const auto drafts, draft_grants(step, choice));
   if (choice.question != QuestionId{}) TRY_VOID(close_as_granted(step, self, choice, drafts, now, rng));
   TRY_VOID(lift_take_backs(step, choice, now));
   return issue_drafts(step, self, choice, drafts, choice.question, now, rng);
 }
 
-Checked<ConsentChoice> extension_of(std::span<const GrantView> consent, Time now) {
+Checked<ConsentChoice> extension_of(const WriteSet& step, std::span<const GrantView> consent, Time now) {
   std::optional<ConsentChoice> choice;
-  bool is_version_2 = false;
+  int version = 1;
   for (const GrantView& grant : consent) {
     if (!grant.is_open(now)) continue;
     if (grant.lacks_terms()) return reject(Reject::right_unknown);
     const Policy& policy = grant.held.policy;
     if (!choice) choice = ConsentChoice{grant.reader(), policy.purpose.value, policy.expires, policy.uses, grant.held.question};
     choice->topics |= grant.topics();
-    is_version_2 = is_version_2 || grant.is_version_2();
-    choice->is_version_2 = is_version_2;
+    if (grant.is_version_2()) version = std::max(version, withheld_by(step, grant).value_or(Withheld{}).is_version_3() ? 3 : 2);
+    choice->version = version;
   }
   if (choice) return *std::move(choice);
   return reject(!consent.empty() && consent.front().held.revocation ? Reject::grant_revoked : Reject::grant_expired);

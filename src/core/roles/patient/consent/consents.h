@@ -27,6 +27,8 @@ struct GrantView {
   [[nodiscard]] const Identity& reader() const { return terms && terms->team ? *terms->team : held.policy.doctor; }
   [[nodiscard]] clinical::Topics topics() const { return terms ? terms->topics : clinical::Topics{}; }
   [[nodiscard]] bool is_version_2() const { return terms && terms->is_version_2(); }
+  // Such a grant only lets a stop at its hospital mark the entries of other hospitals.
+  [[nodiscard]] bool is_without_records() const { return terms && !terms->follows() && terms->chosen.items.empty(); }
   [[nodiscard]] bool lacks_terms() const { return !terms && is_catalogue_grant(held.policy); }
   [[nodiscard]] bool spends_uses() const { return terms ? terms->spends_uses() : !lacks_terms(); }
   // A used-up grant is still open, since its reader keeps the copies.
@@ -61,7 +63,10 @@ struct ConsentChoice {
   std::set<Identity> followed{};  // the hospitals whose later records of these topics are covered
   std::optional<NewestRecords> seen{};  // when the patient chose; nothing: as the wallet is now
   StatedName patient{};
-  bool is_version_2 = true;  // of the terms; an extension has the version of its consent
+  int version = 3;  // of the terms; an extension has the version of its consent
+  RecordNames repeats{};  // those of the withheld that only give away another one, and end no entry
+  RecordNames for_safety{};  // those of the chosen that have a hidden name, which they must not open
+  std::set<Identity> included{};  // hospitals that get a grant even without records, so that a stop there marks entries
 };
 // A hospital is wholly withheld if something there is withheld and nothing chosen. Following it would tell the reader of it.
 [[nodiscard]] bool is_followed_by_default(const WriteSet& step, const Identity& hospital, bool is_wholly_withheld);
@@ -74,12 +79,11 @@ struct GrantDraft {
   GrantTerms terms{};
   Withheld withheld{};
 };
-// Divides a choice into grants.
+// Divides a choice into grants. Those without records come last.
 // Errors: record_unknown, record_erased, records_loading, too_long; policy_records if there would be no grant.
 [[nodiscard]] Checked<std::vector<GrantDraft>> draft_grants(const WriteSet& step, const ConsentChoice& choice);
 
-// Makes the grants, and lifts the take-backs of the chosen records. A doctor's grants go into the outbox. A care team's consent
-// that follows nowhere also gets a grant at the team's hospital, so that a stop by its staff marks the entry as outdated.
+// Makes the grants, and lifts the take-backs of the chosen records. A doctor's grants go into the outbox.
 // Errors: those of draft_grants(); agreement_unknown, visit_unknown, request_unknown (no open request of this doctor for these
 // hospitals), policy_….
 [[nodiscard]] Checked<std::vector<GrantView>> give_consent(WriteSet& step, const PatientSelf& self, const ConsentChoice& choice, Time now,
@@ -87,7 +91,7 @@ struct GrantDraft {
 
 // Returns a consent's reader, purpose, end, uses, topics and version, with nothing chosen.
 // Errors: grant_revoked, grant_expired; right_unknown without the terms.
-[[nodiscard]] Checked<ConsentChoice> extension_of(std::span<const GrantView> consent, Time now);
+[[nodiscard]] Checked<ConsentChoice> extension_of(const WriteSet& step, std::span<const GrantView> consent, Time now);
 // Adds records and hospitals to a consent: a few records by releasing them, and the rest by further grants, which it returns.
 // `choice` began as extension_of(). Errors: as give_consent().
 [[nodiscard]] Checked<std::vector<GrantView>> extend_consent(WriteSet& step, const PatientSelf& self, std::span<const GrantView> consent,

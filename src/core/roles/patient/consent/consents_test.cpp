@@ -195,7 +195,7 @@ TEST_F(Consents, add_many_records_by_a_grant_that_ends_with_them) {
   });
   const std::vector<GrantView> all = grants_in(view(), consent_id(given.held));
   EXPECT_EQ(all.size(), 2U);
-  EXPECT_EQ(extension_of(all, Sharing::now).error(), Reject::grant_revoked);
+  EXPECT_EQ(extension_of(view(), all, Sharing::now).error(), Reject::grant_revoked);
 }
 
 TEST_F(Consents, ask_the_hospital_only_after_a_change) {

@@ -23,12 +23,8 @@ bool is_own_choice(const WriteSet& step, const Bytes32& subject) {
   return own && own->is_set;
 }
 
-// Writes only a real change, since a hospital takes a limited number a day.
 void note_choice(WriteSet& step, const HeldRecord& record, const Bytes32& subject, bool is_set, Time now) {
-  const Identity hospital = record.name().hospital;
-  if (is_excluded(step, hospital, subject) == is_set && is_own_choice(step, subject) == is_set) return;
-  choose_exclusion(step, hospital, subject, is_set, now);
-  step.put(own_choices, subject, OwnChoice{is_set, step.get(held_exclusions, subject)->exclusion.time});
+  make_own_choice(step, record.name().hospital, subject, is_set, now);
 }
 
 Bytes32 take_back_subject_of(const WriteSet& step, const Identity& reader, const HeldRecord& record) {
@@ -61,6 +57,13 @@ void note_take_back(WriteSet& step, const Identity& reader, const HeldRecord& re
 }
 
 }  // namespace
+
+// Writes only a real change, since a hospital takes a limited number a day.
+void make_own_choice(WriteSet& step, const Identity& hospital, const Bytes32& subject, bool is_set, Time now) {
+  if (is_excluded(step, hospital, subject) == is_set && is_own_choice(step, subject) == is_set) return;
+  choose_exclusion(step, hospital, subject, is_set, now);
+  step.put(own_choices, subject, OwnChoice{is_set, step.get(held_exclusions, subject)->exclusion.time});
+}
 
 Checked<void> take_back(WriteSet& step, const Identity& reader, const HeldRecord& record, Time now) {
   if (!has_room_for_choice(step, record.name().hospital)) return reject(Reject::too_long);

@@ -7,6 +7,9 @@
 
 namespace caduceus::roles::patient {
 
+// Sets or lifts a choice that hides nothing from emergencies.
+void make_own_choice(WriteSet& step, const Identity& hospital, const Bytes32& subject, bool is_set, Time now);
+
 // Keeps every version of the record from all grants of this doctor or care team.
 // Errors: too_long, if the hospital would have too little room left for exclusions from emergencies.
 [[nodiscard]] Checked<void> take_back(WriteSet& step, const Identity& reader, const HeldRecord& record, Time now);

@@ -24,6 +24,8 @@
   X(254, catalogue_support, backed_up, shared)                                                \
   X(253, own_choices, backed_up, shared)                                                      \
   X(252, declined_offers, backed_up, shared)                                                  \
+  X(40, hospital_answers, backed_up, shared)                                                  \
+  X(41, name_lists, backed_up, shared)                                                        \
   X(140, reported_accesses, backed_up, shared)                                                \
   X(75, disputes, backed_up, shared, 7)                                                       \
   X(76, disputes_by_hash, backed_up, shared, 8)                                               \
@@ -101,6 +103,7 @@
   X(226, doctor_name_salt, cache, per_device)                                                 \
   X(249, reported_coverage, cache, per_device)                                                \
   X(245, record_readings, cache, per_device)                                                  \
+  X(42, record_labels, cache, per_device)                                                     \
   X(59, document_copies, cache, per_device)                                                   \
   X(239, hospital_losses, cache, per_device)                                                  \
   X(129, hospital_conditions, cache, per_device)                                              \
@@ -113,6 +116,8 @@
   X(111, hospital_cursors, cache, per_device)                                                 \
   X(248, last_author_reads, cache, per_device)                                                \
   X(247, delivered_team_grants, cache, per_device)                                            \
+  X(43, sent_name_lists, cache, per_device)                                                   \
+  X(44, judged_for_names, cache, per_device)                                                  \
   X(149, sent_choices, cache, per_device)                                                     \
   X(91, told_bars, cache, per_device)                                                         \
   X(155, hosted_rows, cache, per_device)                                                      \
