@@ -107,7 +107,7 @@ wallet_unit(linked client
   client/network/ address_book chain_reader joining med_places network_file node_client post receipt_file successions sup_client
   client/scan/ lock_words lookup_input
   client/patient/ records/access_logs account/desk_code session/own_entry session/leaving session/wallet_names account/patient_privacy
-    consent/pending_erasures emergency/doctor_bars
+    consent/pending_erasures emergency/doctor_bars consent/stop_upkeep
   client/patient/ audit/access_report emergency/emergency_choices emergency/emergency_index emergency/emergency_setup
     emergency/index_order emergency/slot_holders chart/patient_marks records/own_records audit/patient_dispute
     sharing/patient_exclusions sharing/patient_grants chart/patient_receipt sharing/patient_requests session/devices session/askers

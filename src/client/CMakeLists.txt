@@ -41,7 +41,8 @@ caduceus_library(patient_client
           patient/records/own_records.h patient/sharing/patient_grants.h patient/patient_operations.h patient/account/desk_code.h
           patient/session/own_entry.h patient/session/leaving.h patient/consent/patient_proposal.h patient/sync/notification_settings.h
           patient/records/opaque_logs.h patient/records/earlier_keys.h patient/consent/consent_upkeep.h
-          patient/consent/following.h patient/records/record_readings.h patient/records/record_pages.h
+          patient/consent/following.h patient/consent/stop_upkeep.h
+          patient/records/record_readings.h patient/records/record_pages.h
           patient/consent/sharing_offers.h patient/consent/pending_erasures.h patient/session/devices.h patient/session/wallet_names.h
           patient/consent/chosen_summary.h patient/chart/export_all.h patient/consent/patient_links.h patient/records/error_reports.h
           patient/session/askers.h patient/records/hospital_linking.h patient/session/incoming_mail.h patient/account/patient_visit.h
@@ -61,7 +62,7 @@ caduceus_library(patient_client
           patient/sync/sync_command.cpp patient/emergency/doctor_bars.cpp
           patient/sync/patient_sync.cpp patient/session/unwitnessed_choices.cpp patient/account/patient_visit.cpp
           patient/records/record_content.cpp patient/audit/staff_activity.cpp patient/account/patient_privacy.cpp
-          patient/consent/pending_erasures.cpp patient/records/opaque_logs.cpp
+          patient/consent/pending_erasures.cpp patient/consent/stop_upkeep.cpp patient/records/opaque_logs.cpp
           patient/records/earlier_keys.cpp patient/consent/consent_upkeep.cpp patient/consent/following.cpp patient/sharing/granting.cpp
           patient/sharing/shared_list.cpp patient/records/record_readings.cpp patient/records/record_pages.cpp
           patient/consent/sharing_offers.cpp patient/session/devices.cpp patient/session/wallet_names.cpp patient/session/askers.cpp

@@ -121,7 +121,8 @@ caduceus_library(patient_roles
           patient/session/own_standings.h patient/consent/packed_terms.h patient/patient_letters.h patient/session/family_members.h
           patient/consent/name_lists.h
           patient/emergency/patient_matching.h patient/records/patient_records.h patient/account/patient_recovery.h
-          patient/records/patient_history.h patient/emergency/patient_locks.h patient/session/patient_notifications.h
+          patient/records/patient_history.h patient/records/found_repeats.h
+          patient/emergency/patient_locks.h patient/session/patient_notifications.h
   SOURCES patient/session/patient.cpp patient/account/patient_succession.cpp patient/records/earlier_logs.cpp
           patient/audit/earlier_accesses.cpp patient/records/scan_cursor.cpp patient/audit/patient_bars.cpp
           patient/audit/patient_news.cpp patient/audit/emergency_scan.cpp patient/audit/patient_access_list.cpp

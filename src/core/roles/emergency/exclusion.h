@@ -9,6 +9,7 @@ namespace caduceus::roles {
 // A patient's choice that emergencies leave something out, or no longer do. Of two with one subject the later counts.
 struct Exclusion {
   static constexpr std::size_t most = 4096;  // of one patient at a hospital
+  static constexpr std::size_t most_daily = 1024;  // changes that a hospital takes from one patient
 
   Bytes32 subject{};  // the htxM of a record's first version, or subject_of() a hospital
   bool is_excluded = true;

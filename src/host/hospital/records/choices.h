@@ -20,7 +20,7 @@ class RecordHistory {
 
  private:
   // Every member stores a choice for good. Choices have a budget of their own, so that none stands in a revocation's way.
-  static constexpr std::uint64_t daily_choices = 1024;
+  static constexpr std::uint64_t daily_choices = roles::Exclusion::most_daily;
   static constexpr std::size_t most_patients = 4096;
 
   void acknowledge_exclusion(const RecordCall& call, const roles::WriteSet& step);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/sort_by.h"
+#include "core/crypto/primitives/hash.h"
 #include "core/roles/grant_messages.h"
 #include "core/roles/patient/records/record_queue.h"
 
@@ -26,6 +27,14 @@ bool is_own_choice(const WriteSet& step, const Bytes32& subject) {
 void note_choice(WriteSet& step, const HeldRecord& record, const Bytes32& subject, bool is_set, Time now) {
   make_own_choice(step, record.name().hospital, subject, is_set, now);
 }
+
+// Spends no subject on a choice that was never made.
+void lift_choice(WriteSet& step, const HeldRecord& record, const Bytes32& subject, Time now) {
+  if (is_excluded(step, record.name().hospital, subject)) note_choice(step, record, subject, false, now);
+}
+
+// The hospital only stores this choice, so that every device and a recovered wallet have it.
+Bytes32 agreed_to_hide_subject(const HeldRecord& record) { return hash({as_bytes("agreed to hide"), record.htxm()}); }
 
 Bytes32 take_back_subject_of(const WriteSet& step, const Identity& reader, const HeldRecord& record) {
   return taken_back_subject(reader, versions_up_to(step, record.htxm()).back());
@@ -108,11 +117,65 @@ bool is_history_answered(const WriteSet& step, const Identity& reader, const Hel
 void exclude_record(WriteSet& step, const HeldRecord& record, bool is_set, Time now) {
   const TransactionHash first = versions_up_to(step, record.htxm()).back();
   choose_exclusion(step, record.name().hospital, first, is_set, now);
+  lift_choice(step, record, hidden_as_repeat_subject(first), now);
+  lift_choice(step, record, is_set ? shown_in_emergencies_subject(first) : agreed_to_hide_subject(record), now);
   if (is_set && !has_room_for_choice(step, record.name().hospital)) return;
   for (const TransactionHash& version : versions_to_name(step, record, is_set)) {
     if (version != first) note_choice(step, record, version, is_set, now);
     if (const auto digest = held_digest(step, version)) note_choice(step, record, excluded_content_subject(*digest), is_set, now);
   }
+}
+
+void hide_as_repeat(WriteSet& step, const HeldRecord& record, bool is_set, Time now) {
+  const Identity hospital = record.name().hospital;
+  const TransactionHash first = versions_up_to(step, record.htxm()).back();
+  if (is_excluded(step, hospital, first) != is_set) choose_exclusion(step, hospital, first, is_set, now);
+  if (is_hidden_as_repeat(step, first) != is_set) note_choice(step, record, hidden_as_repeat_subject(first), is_set, now);
+  if (!is_set) lift_choice(step, record, agreed_to_hide_subject(record), now);
+}
+
+Checked<void> agree_to_hide(WriteSet& step, const HeldRecord& record, Time now) {
+  if (!has_room_for_choice(step, record.name().hospital)) return reject(Reject::too_long);
+  note_choice(step, record, agreed_to_hide_subject(record), true, now);
+  hide_as_repeat(step, record, true, now);
+  return {};
+}
+
+bool has_agreed_to_hide(const WriteSet& step, const HeldRecord& record) {
+  return is_excluded(step, record.name().hospital, agreed_to_hide_subject(record));
+}
+
+Checked<void> show_in_emergencies(WriteSet& step, const HeldRecord& record, Time now) {
+  if (!has_room_for_choice(step, record.name().hospital)) return reject(Reject::too_long);
+  hide_as_repeat(step, record, false, now);
+  note_choice(step, record, shown_in_emergencies_subject(versions_up_to(step, record.htxm()).back()), true, now);
+  return {};
+}
+
+bool is_shown_in_emergencies(const WriteSet& step, const HeldRecord& record) {
+  return is_excluded(step, record.name().hospital, shown_in_emergencies_subject(versions_up_to(step, record.htxm()).back()));
+}
+
+// The choice about the whole record stays, since it marks nothing alone.
+void mark_entry(WriteSet& step, const HeldRecord& record, std::uint32_t position, bool is_set, Time now) {
+  if (!is_set) return lift_choice(step, record, outdated_subject(record.htxm(), position), now);
+  note_choice(step, record, outdated_subject(record.htxm()), true, now);
+  note_choice(step, record, outdated_subject(record.htxm(), position), true, now);
+}
+
+bool has_marked_entries(const WriteSet& step, const HeldRecord& record) {
+  return is_excluded(step, record.name().hospital, outdated_subject(record.htxm()));
+}
+
+std::size_t room_for_upkeep(const WriteSet& step, const Identity& hospital, Time now) {
+  constexpr std::uint64_t day = 86'400'000;  // ms
+  std::size_t subjects = Exclusion::most / 2, changes = Exclusion::most_daily / 2;
+  step.for_each_under(held_exclusions, {}, [&](const Bytes32& /*subject*/, const HeldExclusion& one) {
+    if (one.hospital != hospital) return;
+    if (subjects > 0) --subjects;
+    if (changes > 0 && now < one.exclusion.time + day) --changes;
+  });
+  return std::min(subjects, changes);
 }
 
 std::vector<TransactionHash> versions_up_to(const WriteSet& step, const TransactionHash& htxm) {

@@ -29,7 +29,25 @@ void lift_take_back(WriteSet& step, const Identity& reader, const HeldRecord& re
 [[nodiscard]] bool is_history_answered(const WriteSet& step, const Identity& reader, const HeldRecord& last);
 
 // Keeps a record from emergencies and from grants that follow, or ends that.
+// Either way the record is no longer hidden as a repeat, and hiding it also ends its tick.
 void exclude_record(WriteSet& step, const HeldRecord& record, bool is_set, Time now);
+
+// Keeps a record from emergencies because it repeats a hidden one, or ends that. REQUIRES: the patient has not hidden it.
+void hide_as_repeat(WriteSet& step, const HeldRecord& record, bool is_set, Time now);
+// Notes that the patient wants this version of a repeat hidden, whatever else it has. Errors: as take_back().
+[[nodiscard]] Checked<void> agree_to_hide(WriteSet& step, const HeldRecord& record, Time now);
+[[nodiscard]] bool has_agreed_to_hide(const WriteSet& step, const HeldRecord& record);
+// Ticks a record for emergencies, which opens its names. Errors: as take_back().
+[[nodiscard]] Checked<void> show_in_emergencies(WriteSet& step, const HeldRecord& record, Time now);
+[[nodiscard]] bool is_shown_in_emergencies(const WriteSet& step, const HeldRecord& record);
+
+// Marks an entry as possibly outdated for all readers, or ends that.
+void mark_entry(WriteSet& step, const HeldRecord& record, std::uint32_t position, bool is_set, Time now);
+[[nodiscard]] bool has_marked_entries(const WriteSet& step, const HeldRecord& record);
+
+// Returns how many choices the wallet may still make by itself at a hospital today. Half of the hospital's subjects, and half of the
+// changes that it takes in a day, are left to the patient.
+[[nodiscard]] std::size_t room_for_upkeep(const WriteSet& step, const Identity& hospital, Time now);
 
 // Returns a record's htxM and those of its earlier versions, the newest first.
 [[nodiscard]] std::vector<TransactionHash> versions_up_to(const WriteSet& step, const TransactionHash& htxm);

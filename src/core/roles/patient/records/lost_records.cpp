@@ -98,7 +98,8 @@ void match_resent(WriteSet& step, const Identity& hospital, Time now) {
     taken.insert(copy->notice.place);
     if (!revisions) revisions = revisions_of(step);
     const TransactionHash subject = revisions->first_version(copy->htxm());
-    if (is_excluded(step, hospital, revisions->first_version(lost->htxm())) && !step.get(held_exclusions, subject))
+    const TransactionHash first = revisions->first_version(lost->htxm());
+    if (is_excluded(step, hospital, first) && !is_hidden_as_repeat(step, first) && !step.get(held_exclusions, subject))
       choose_exclusion(step, hospital, subject, true, now);
   }
 }

@@ -4,6 +4,8 @@
 
 #include "core/base/sort_by.h"
 #include "core/crypto/primitives/hash.h"
+#include "core/roles/grant_messages.h"
+#include "core/roles/patient/records/found_repeats.h"
 #include "core/roles/patient/records/scan_cursor.h"
 
 namespace caduceus::roles::patient {
@@ -45,6 +47,29 @@ void note_acknowledged(WriteSet& step, const Identity& hospital, const Exclusion
   if (!held || held->exclusion != exclusion || !exclusion.is_excluded || !is_about_emergencies(step, exclusion)) return;
   if (!was_acknowledged(step, hospital, exclusion))
     step.put(own_choices, acknowledgement_of(hospital, exclusion), OwnChoice{true, exclusion.time});
+}
+
+std::set<TransactionHash> records_under_exclusions(const WriteSet& step, bool has_repeats) {
+  std::map<Bytes32, Identity> chosen;
+  step.for_each_under(held_exclusions, {}, [&](const Bytes32& subject, const HeldExclusion& one) {
+    if (one.exclusion.is_excluded) chosen.emplace(subject, one.hospital);
+  });
+  if (!has_repeats) std::erase_if(chosen, [&](const auto& one) { return is_hidden_as_repeat(step, one.first); });
+  if (chosen.empty()) return {};
+  std::set<TransactionHash> left_out;
+  step.for_each_under(found_repeats, {}, [&](const TransactionHash& first, const FoundRepeat& one) {
+    if (has_repeats && one.is_left_out) left_out.insert(first);
+  });
+  const Revisions revisions = revisions_of(step);
+  std::set<TransactionHash> all;
+  for (const HeldRecord& record : records_of(step)) {
+    const Identity keeper = record.name().hospital;
+    for (const Bytes32& subject : subjects_of(record.notice.terms, keeper, revisions)) {
+      const auto found = chosen.find(subject);
+      if (left_out.contains(subject) || (found != chosen.end() && keeps_records_of(step, keeper, found->second))) all.insert(record.htxm());
+    }
+  }
+  return all;
 }
 
 }  // namespace
@@ -112,23 +137,14 @@ bool is_excluded(const WriteSet& step, const Identity& hospital, const Bytes32& 
   return held && held->exclusion.is_excluded && keeps_records_of(step, hospital, held->hospital);
 }
 
-std::set<TransactionHash> excluded_records(const WriteSet& step) {
-  std::map<Bytes32, Identity> chosen;
-  step.for_each_under(held_exclusions, {}, [&](const Bytes32& subject, const HeldExclusion& one) {
-    if (one.exclusion.is_excluded) chosen.emplace(subject, one.hospital);
-  });
-  if (chosen.empty()) return {};
-  const Revisions revisions = revisions_of(step);
-  std::set<TransactionHash> all;
-  for (const HeldRecord& record : records_of(step)) {
-    const Identity keeper = record.name().hospital;
-    for (const Bytes32& subject : subjects_of(record.notice.terms, keeper, revisions)) {
-      const auto found = chosen.find(subject);
-      if (found != chosen.end() && keeps_records_of(step, keeper, found->second)) all.insert(record.htxm());
-    }
-  }
-  return all;
+bool is_hidden_as_repeat(const WriteSet& step, const TransactionHash& first_version) {
+  const auto held = step.get(held_exclusions, hidden_as_repeat_subject(first_version));
+  return held && held->exclusion.is_excluded;
 }
+
+std::set<TransactionHash> hidden_by_patient(const WriteSet& step) { return records_under_exclusions(step, false); }
+
+std::set<TransactionHash> excluded_records(const WriteSet& step) { return records_under_exclusions(step, true); }
 
 std::vector<Exclusion> exclusions_to_tell(const WriteSet& step, const Identity& hospital) {
   std::map<Bytes32, Time> there;
@@ -142,7 +158,7 @@ std::vector<Exclusion> exclusions_to_tell(const WriteSet& step, const Identity& 
   for (const HeldExclusion& one : all) {
     if (keeps_records_of(step, hospital, one.hospital)) untold.push_back(one.exclusion);
   }
-  sort_by(untold, [&](const Exclusion& one) { return !is_about_emergencies(step, one); });
+  sort_by(untold, [&](const Exclusion& one) { return std::pair(!is_about_emergencies(step, one), is_hidden_as_repeat(step, one.subject)); });
   return untold;
 }
 
@@ -162,7 +178,9 @@ void exclusion_is_told(WriteSet& step, const Identity& hospital, const Exclusion
   step.put(hospital_cursors, hospital, cursor);
 }
 
-bool is_about_emergencies(const WriteSet& step, const Exclusion& exclusion) { return !step.get(own_choices, exclusion.subject); }
+bool is_about_emergencies(const WriteSet& step, const Exclusion& exclusion) {
+  return !step.get(own_choices, exclusion.subject) && !is_hidden_as_repeat(step, exclusion.subject);
+}
 
 void confirm_choice(WriteSet& step, const Exclusion& exclusion, Time now) {
   const auto own = step.get(own_choices, exclusion.subject);

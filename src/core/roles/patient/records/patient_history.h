@@ -52,13 +52,19 @@ void take_history(WriteSet& step, const Identity& hospital, const AskHistory& as
 void choose_exclusion(WriteSet& step, const Identity& hospital, const Bytes32& subject, bool is_excluded, Time now);
 // Says whether the patient has excluded this subject at this hospital.
 [[nodiscard]] bool is_excluded(const WriteSet& step, const Identity& hospital, const Bytes32& subject);
-// Returns the records that emergencies leave out, by themselves or with their hospital.
+// Says whether the wallet, and not the patient, has excluded the record with this first version, because it repeats a hidden one.
+[[nodiscard]] bool is_hidden_as_repeat(const WriteSet& step, const TransactionHash& first_version);
+// Returns the records that the patient has hidden from emergencies, by themselves or with their hospital.
+[[nodiscard]] std::set<TransactionHash> hidden_by_patient(const WriteSet& step);
+// Returns all records that emergencies leave out: those, and their repeats.
 [[nodiscard]] std::set<TransactionHash> excluded_records(const WriteSet& step);
-// Returns the choices that a hospital is to obey and is not known to have, those about emergencies first.
+// Returns the choices that a hospital is to obey and is not known to have, those about emergencies first. The exclusion of a
+// repeat comes last, after the choice which says that it is one.
 [[nodiscard]] std::vector<Exclusion> exclusions_to_tell(const WriteSet& step, const Identity& hospital);
 // Says whether the hospital may lack an exclusion. A device that has never reached it relies on what it told another.
 [[nodiscard]] bool may_list_excluded(const WriteSet& step, const Identity& hospital);
 void exclusion_is_told(WriteSet& step, const Identity& hospital, const Exclusion& exclusion);
+// Says whether the choice is the patient's own about what emergencies leave out. The exclusion of a repeat is not.
 [[nodiscard]] bool is_about_emergencies(const WriteSet& step, const Exclusion& exclusion);
 // Notes when a hospital was first known to have an OwnChoice.
 void confirm_choice(WriteSet& step, const Exclusion& exclusion, Time now);

@@ -102,6 +102,7 @@
   X(225, held_doctor_names, cache, per_device)                                                \
   X(226, doctor_name_salt, cache, per_device)                                                 \
   X(249, reported_coverage, cache, per_device)                                                \
+  X(124, found_repeats, cache, per_device)                                                    \
   X(245, record_readings, cache, per_device)                                                  \
   X(42, record_labels, cache, per_device)                                                     \
   X(59, document_copies, cache, per_device)                                                   \
@@ -118,6 +119,8 @@
   X(247, delivered_team_grants, cache, per_device)                                            \
   X(43, sent_name_lists, cache, per_device)                                                   \
   X(44, judged_for_names, cache, per_device)                                                  \
+  X(125, stop_key_deliveries, cache, per_device)                                              \
+  X(126, judged_cursors, cache, per_device)                                                   \
   X(149, sent_choices, cache, per_device)                                                     \
   X(91, told_bars, cache, per_device)                                                         \
   X(155, hosted_rows, cache, per_device)                                                      \

@@ -1,0 +1,177 @@
+#include "client/patient/consent/stop_upkeep.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "client/patient/consent/consent_upkeep.h"
+#include "client/patient/records/record_readings.h"
+#include "core/clinical/merge/stops.h"
+#include "core/crypto/primitives/hash.h"
+#include "core/roles/emergency/stop_tags.h"
+#include "core/roles/patient/consent/shared_records.h"
+#include "core/roles/patient/consent/sharing_choices.h"
+#include "core/roles/patient/records/lost_records.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+struct StopKeyDelivery {
+  Bytes32 link{};  // as link_state() was
+  bool is_acknowledged = false;
+  bool is_everywhere = false;  // The hospital has acknowledged that, too.
+  std::optional<Time> failed{};  // HospitalCursor::complete at the last attempt, if that failed
+
+  static auto fields(auto& self, auto visit) { return visit(self.link, self.is_acknowledged, self.is_everywhere, self.failed); }
+};
+constexpr roles::Table<Identity, StopKeyDelivery> stop_key_deliveries{roles::patient_table::stop_key_deliveries};
+
+// Changes when the hospital may have lost the key, by a new link or by a restore.
+Bytes32 link_state(const roles::WriteSet& step, const Identity& hospital) {
+  const auto link = step.get_bytes(pat::visits.id, encode(hospital));
+  return hash({link ? link->expose() : ByteView(), encode(step.get(pat::hospital_losses, hospital).value_or(roles::LostPeriods{}))});
+}
+
+StopKeyDelivery stop_key_delivery(const roles::WriteSet& step, const Identity& hospital) {
+  const Bytes32 link = link_state(step, hospital);
+  const auto known = step.get(stop_key_deliveries, hospital);
+  return known && known->link == link ? *known : StopKeyDelivery{link};
+}
+
+// Returns whether any hospital was asked.
+bool offer_stop_key(Wallet& wallet) {
+  roles::WriteSet step = wallet.step();
+  std::map<Identity, StopKeyDelivery> all;
+  for (const Identity& hospital : pat::visited(step)) all.emplace(hospital, stop_key_delivery(step, hospital));
+  const auto lacking = std::ranges::count_if(all, [](const auto& one) { return !one.second.is_acknowledged; });
+  std::vector<RecordsClient::Call> calls;
+  for (auto& [hospital, delivery] : all) {
+    const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
+    const bool is_everywhere = lacking == (delivery.is_acknowledged ? 0 : 1);
+    const bool knows_all = delivery.is_acknowledged && (delivery.is_everywhere || !is_everywhere);
+    if (knows_all || cursor.complete != cursor.asked || delivery.failed == cursor.complete) continue;
+    delivery.failed = cursor.complete;
+    step.put(stop_key_deliveries, hospital, delivery);
+    delivery = {delivery.link, true, is_everywhere};
+    calls.push_back({hospital, roles::SetStopKey{Wiped<Bytes32>(wallet.self().key_for(roles::stop_key_use).expose()), is_everywhere}});
+  }
+  if (calls.empty()) return false;
+  wallet.hospitals().exchange_each(calls);
+  for (const RecordsClient::Call& call : calls) {
+    if (call.result<roles::SetStopKey>()) step.put(stop_key_deliveries, call.hospital, all.at(call.hospital));
+  }
+  return wallet.commit(step).has_value();
+}
+
+bool is_stop_entry(const clinical::Entry& entry) { return !entry.lineage.ends.empty() || (is_lasting(entry) && is_ending(entry)); }
+
+// Returns the records that each reader of an open consent has, and those that an emergency has if it lacks any.
+std::vector<pat::RecordNames> records_of_readers(const roles::WriteSet& step, Time now) {
+  std::vector<pat::RecordNames> all;
+  for (const auto& [reader, given] : pat::open_grants_by_reader(step, now)) {
+    pat::RecordNames& names = all.emplace_back();
+    for (const auto& [name, one] : pat::shared_records(step, given)) {
+      if (one.is_covered()) names.insert(name);
+    }
+  }
+  const std::set<TransactionHash> excluded = pat::excluded_records(step);
+  if (excluded.empty()) return all;
+  all.emplace_back();
+  step.for_each_under(pat::records_by_hash, {}, [&](const TransactionHash& htxm, const pat::RecordName& name) {
+    if (!excluded.contains(htxm)) all.back().insert(name);
+  });
+  return all;
+}
+
+bool may_have_stop(const roles::WriteSet& step, const pat::HeldRecord& record, Time now) {
+  if (is_long_fhir(record)) return true;
+  if (!reads_as_fhir(step, record)) return false;
+  const clinical::RecordEntries read = clinical::record_entries(held_text(step, {}, record.htxm()), Language::english, seconds_at(now));
+  return std::ranges::any_of(read.entries, is_stop_entry);
+}
+
+}  // namespace
+
+// Each pass settles every hospital that it asks, so a second one only tells the first hospitals that all have the key.
+void send_stop_key(Wallet& wallet) {
+  if (offer_stop_key(wallet)) offer_stop_key(wallet);
+}
+
+bool has_acknowledged_stop_key(const roles::WriteSet& step, const Identity& hospital) {
+  return step.get(stop_key_deliveries, hospital).value_or(StopKeyDelivery{}).is_acknowledged;
+}
+
+std::vector<clinical::EntryUpdate> stops_across_hospitals(const PatientSummary& summary) {
+  const clinical::Chart& chart = summary.chart;
+  std::vector<clinical::EntryUpdate> all = entry_updates(chart);
+  std::erase_if(all, [&](const clinical::EntryUpdate& update) {
+    const clinical::Entry &entry = chart.entries[update.entry], &stop = chart.entries[update.by];
+    const bool was_in_force = entry.changed_by == update.by || (is_lasting(entry) && entry.status <= clinical::Status::planned);
+    return !was_in_force || entry.is_denial || !is_stop_entry(stop) ||
+           summary.records[entry.source].name().hospital == summary.records[stop.source].name().hospital;
+  });
+  return all;
+}
+
+bool may_change_marks(const roles::WriteSet& step, std::span<const pat::HeldRecord> news, Time now) {
+  const auto is_marked = [&](const pat::HeldRecord& one) { return pat::has_marked_entries(step, one); };
+  if (step.has_under(pat::held_exclusions, {}) && std::ranges::any_of(pat::records_of(step), is_marked)) return true;
+  const std::vector<pat::RecordNames> readers = records_of_readers(step, now);
+  return std::ranges::any_of(news, [&](const pat::HeldRecord& record) {
+    const pat::RecordName name = record.name();
+    const auto could_be_misled = [&](const pat::RecordNames& has) {
+      return !has.empty() && !has.contains(name) && (has.begin()->hospital != name.hospital || has.rbegin()->hospital != name.hospital);
+    };
+    return !record.erased && std::ranges::any_of(readers, could_be_misled) && may_have_stop(step, record, now);
+  });
+}
+
+bool note_outdated_entries(roles::WriteSet& step, const PatientSummary& summary, bool has_all_records, Time now) {
+  const std::vector<clinical::Entry>& entries = summary.chart.entries;
+  const std::vector<pat::RecordNames> readers = records_of_readers(step, now);
+  const auto record_of = [&](std::size_t entry) -> const pat::HeldRecord& { return summary.records[entries[entry].source]; };
+  std::set<std::pair<std::size_t, std::size_t>> ended;  // by source and position
+  std::map<Identity, std::size_t> room;
+  bool has_room = true;
+  for (const clinical::EntryUpdate& stop : stops_across_hospitals(summary)) {
+    const pat::HeldRecord& record = record_of(stop.entry);
+    const Identity hospital = record.name().hospital;
+    const auto position = static_cast<std::uint32_t>(entries[stop.entry].position);
+    ended.emplace(entries[stop.entry].source, position);
+    const auto is_misled = [&](const pat::RecordNames& has) {
+      return has.contains(record.name()) && !has.contains(record_of(stop.by).name());
+    };
+    if (position >= roles::most_outdated_positions || std::ranges::none_of(readers, is_misled)) continue;
+    if (pat::is_excluded(step, hospital, roles::outdated_subject(record.htxm(), position))) continue;
+    if (!room.contains(hospital)) room[hospital] = pat::room_for_upkeep(step, hospital, now) / 2;
+    has_room = has_room && room[hospital] > 0;
+    if (room[hospital] == 0) continue;
+    --room[hospital];
+    pat::mark_entry(step, record, position, true, now);
+  }
+  if (!has_all_records) return has_room;
+  std::vector<bool> has_marks;
+  has_marks.reserve(summary.records.size());
+  for (const pat::HeldRecord& record : summary.records) has_marks.push_back(pat::has_marked_entries(step, record));
+  for (const clinical::Entry& entry : entries) {
+    if (has_marks[entry.source] && !ended.contains({entry.source, entry.position}))
+      pat::mark_entry(step, summary.records[entry.source], static_cast<std::uint32_t>(entry.position), false, now);
+  }
+  return has_room;
+}
+
+void mark_outdated_entries(Wallet& wallet, std::vector<Message>& troubles) {
+  const std::vector<Identity> hospitals = pat::hospitals_with_records(wallet.step());
+  if (hospitals.size() < 2) return;
+  std::vector<Message> unfetched;  // The proposal has reported those.
+  const auto summary = shown_summary(wallet, fetch_long_records(wallet, unfetched));
+  roles::WriteSet step = wallet.step();
+  if (!note_outdated_entries(step, *summary, false, wall_clock())) troubles.push_back(Failure::of(Reject::choice_limit));
+  if (step.writes().empty()) return;
+  if (const auto kept = wallet.commit(step); !kept) return troubles.push_back(kept.error());
+  tell_sharing_choices(wallet, {hospitals.begin(), hospitals.end()}, troubles);
+}
+
+}  // namespace caduceus

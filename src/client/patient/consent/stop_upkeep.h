@@ -1,0 +1,28 @@
+// Makes sure that a stop which a reader does not get still marks its entry at another hospital (docs/protocol.md §17). The hospitals do
+// that by stop tags once they have the patient's stop key, and the wallet marks the entries that tags do not reach.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "client/patient/records/patient_summary.h"
+#include "core/clinical/merge/updates.h"
+
+namespace caduceus {
+
+// Sends the stop key to each linked hospital that may lack it, and tells them once all have it. A hospital that refuses or is silent is
+// asked again after the next comparison with it.
+void send_stop_key(Wallet& wallet);
+[[nodiscard]] bool has_acknowledged_stop_key(const roles::WriteSet& step, const Identity& hospital);
+
+// Returns the entries in force that a record of another hospital ends, each with its stop.
+[[nodiscard]] std::vector<clinical::EntryUpdate> stops_across_hospitals(const PatientSummary& summary);
+// Says, without making a chart, whether these new records can change which entries have to be marked.
+[[nodiscard]] bool may_change_marks(const roles::WriteSet& step, std::span<const roles::patient::HeldRecord> news, Time now);
+// Marks each of those entries that an emergency or the reader of a consent has without its stop. If the summary has all of the patient's
+// records, it also lifts the marks of entries that nothing ends any more. Returns false if a hospital had no room for a mark.
+[[nodiscard]] bool note_outdated_entries(roles::WriteSet& step, const PatientSummary& summary, bool has_all_records, Time now);
+// Marks the entries and tells their hospitals, which a new grant needs before it goes out. It makes a chart.
+void mark_outdated_entries(Wallet& wallet, std::vector<Message>& troubles);
+
+}  // namespace caduceus
