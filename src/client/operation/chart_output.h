@@ -16,9 +16,10 @@ using SourceReasonName =
     OneOf<"no_consent", "old_card", "emergency_ended", "emergency_barred", "added_later", "urgent_missing", "not_listed", "excerpt_partial",
           "excerpt_only", "earlier_keys", "consent_paused", "patient_left", "consent_ended", "consent_missing", "no_longer_shared",
           "damaged", "hidden", "own_unconfirmed", "unconfirmed", "not_provided", "restored", "reader_restored", "not_in_wallet",
-          "correction_missing", "unreadable", "unavailable", "urgent_loading", "index_loading", "waiting_history", "not_released",
-          "too_many", "loading", "unchecked", "unread_parts", "erased", "removed", "inherited_feed", "index_outdated", "without_allergies",
-          "chosen", "not_answering", "not_synced", "feed_silent", "closed", "consent_fixed", "feed_idle", "">;
+          "correction_missing", "not_given", "unreadable", "unavailable", "urgent_loading", "index_loading", "waiting_history",
+          "not_released", "too_many", "loading", "unchecked", "unread_parts", "erased", "removed", "inherited_feed", "index_outdated",
+          "nothing_shared", "without_allergies", "chosen", "not_answering", "not_synced", "feed_silent", "closed", "consent_fixed",
+          "feed_idle", "">;
 using FactPairs = std::vector<std::array<std::string, 2>>;  // label and value
 
 struct ChartCode {

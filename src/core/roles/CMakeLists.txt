@@ -96,12 +96,14 @@ caduceus_library(doctor_roles
   HEADERS doctor/session/doctor.h doctor/records/case_handover.h doctor/records/doctor_cases.h doctor/records/doctor_deliveries.h
           doctor/records/doctor_grants.h doctor/records/name_history.h doctor/records/patient_names.h doctor/records/patient_index.h
           doctor/records/doctor_restore.h doctor/session/doctor_tables.h doctor/records/case_records.h doctor/records/rights_overview.h
+          doctor/records/stopped_medicines.h
           doctor/records/paging.h doctor/records/record_catalogue.h doctor/records/catalogue_grants.h doctor/records/catalogue_refresh.h
           doctor/chart/chart_basis.h doctor/records/chart_looks.h doctor/records/older_hospitals.h doctor/records/older_tables.h
           doctor/emergency/vault_opening.h doctor/records/doctor_rights.h doctor/records/doctor_referrals.h doctor/records/case_excerpts.h
   SOURCES doctor/session/doctor.cpp doctor/records/case_handover.cpp doctor/records/doctor_cases.cpp doctor/records/doctor_deliveries.cpp
           doctor/records/doctor_grants.cpp doctor/records/patient_names.cpp doctor/records/patient_index.cpp
           doctor/records/doctor_restore.cpp doctor/records/case_records.cpp doctor/records/rights_overview.cpp
+          doctor/records/stopped_medicines.cpp
           doctor/records/record_catalogue.cpp doctor/records/catalogue_grants.cpp doctor/records/catalogue_refresh.cpp
           doctor/chart/chart_basis.cpp doctor/records/older_hospitals.cpp doctor/records/older_tables.cpp
           doctor/emergency/vault_opening.cpp doctor/records/doctor_rights.cpp doctor/records/doctor_referrals.cpp

@@ -170,6 +170,7 @@ std::vector<ServedResource> consents(const AgentView& view) {
   for (const auto& [id, question] : questions) is_open[id] = true;
   for (const roles::GrantOutline& grant : roles::grants_from(view.tables, view.token.patients.items)) {
     const Policy& policy = grant.policy;
+    if (roles::is_empty_grant(view.tables, policy.id)) continue;
     const auto question = is_open.find(grant.question);
     const bool answers = question != is_open.end() && std::exchange(question->second, false);
     all.push_back(granted(view, grant, to_hex(answers ? grant.question : policy.id)));

@@ -45,6 +45,7 @@ void add_consent_findings(HospitalFindings& at, const roles::agent::HospitalBasi
   // An emergency's list does not depend on grants.
   if (one.is_listed_in_emergency) return;
   if (one.lacks_grant) at.add(SourceReason::consent_missing);
+  if (one.shares_nothing) at.add(SourceReason::nothing_shared);
   if (one.hold_gaps.has_unseen && one.topics == 0) at.add(SourceReason::not_released);
   if (one.has_waiting_history) at.add(SourceReason::waiting_history);
   if (one.topics != 0 && (one.topics & clinical::bit_of(clinical::Topic::allergies)) == 0) at.add(SourceReason::without_allergies);

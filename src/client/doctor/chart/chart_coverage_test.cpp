@@ -77,6 +77,16 @@ TEST_F(ChartCoverage, a_consent_that_does_not_follow_allergies_is_partial_withou
   EXPECT_TRUE(!said().is_complete && !said().sources.alert);
 }
 
+TEST_F(ChartCoverage, a_hospital_that_shares_nothing_is_named_without_a_warning) {
+  follow("h1");
+  at("h2") = {.as_of = march(20), .is_granted = true, .shares_nothing = true};
+  EXPECT_EQ(said().gaps, clinical::Texts{"The consent covers no records at h2."});
+  EXPECT_EQ(said().sources.hospitals.at(1).reason.text(), "nothing_shared");
+  EXPECT_FALSE(said().sources.alert);
+  at("h2").is_listed_in_emergency = true;
+  EXPECT_TRUE(said().is_complete);
+}
+
 TEST_F(ChartCoverage, waiting_history_makes_its_hospital_partial) {
   follow("h1");
   at("h1").has_waiting_history = true;

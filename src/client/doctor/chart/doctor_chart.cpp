@@ -235,6 +235,7 @@ std::shared_ptr<const DoctorChart> chart_of(DoctorSession& session, const Identi
     key += cache_key(one);
   }
   for (const auto& [policy, tags] : basis.outdated_tags) key += to_hex(policy);
+  for (const roles::agent::StoppedEntry& one : basis.stopped) key += to_hex(encode(one));
   for (const auto& [hospital, note] : basis.notes) key += to_hex(encode(std::pair(note, basis.suspended.contains(hospital))));
   key = to_hex(sha256(as_bytes(key)));
   const std::string entries_key = key;

@@ -122,6 +122,7 @@ struct GrantListInput : OfflineInput {
 void add_grants(const DoctorSession& session, const roles::WriteSet& view, bool is_brief, Reported<DoctorGrants>& report) {
   for (const roles::GrantOutline& grant : roles::grants_from(view, {})) {
     const Policy& policy = grant.policy;
+    if (roles::is_empty_grant(view, policy.id)) continue;
     const roles::GrantStanding standing = roles::standing_of(view, policy, session.now());
     DoctorGrantRow row{to_hex(policy.id),
                        to_string(policy.patient),

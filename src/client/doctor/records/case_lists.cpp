@@ -180,7 +180,9 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
     const auto right = view.get(roles::agent::reader_rights, roles::agent::key_of(opened, one.hospital)).value_or(roles::agent::Right{});
     if (const auto gap = gap_at(view, opened, one, right, rights))
       add(one.hospital, "no_answer", gap->reason, gap->as_of, {}, gap->left_out);
-    if (one.state == roles::ListState::answered) add(one.hospital, "answered", one.is_all ? none : too_many, one.as_of, right.newer);
+    const std::uint32_t unlisted = right.listing.unreadable;
+    const clinical::SourceReason lack = unlisted > 0 ? not_given : one.is_all ? none : too_many;
+    if (one.state == roles::ListState::answered) add(one.hospital, "answered", lack, one.as_of, right.newer, unlisted);
     if (one.state == roles::ListState::older_release) add(one.hospital, "older_release", not_listed);
     add(one.hospital, "no_answer", not_listed);
   }

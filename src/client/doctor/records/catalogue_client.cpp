@@ -5,6 +5,7 @@
 #include "client/doctor/records/excerpt_client.h"
 #include "client/doctor/records/older_hospital_client.h"
 #include "client/network/successions.h"
+#include "core/roles/doctor/records/catalogue_grants.h"
 #include "core/roles/doctor/records/catalogue_refresh.h"
 #include "core/roles/doctor/records/doctor_cases.h"
 
@@ -96,7 +97,8 @@ class CatalogueLister {
     const roles::DoctorSelf& self = session_.self();
     auto requester =
         roles::CatalogueRequester::begin(self.ppub, self.keys.signing, self.licence, {account.key, account.sealing_key, hospital},
-                                         std::move(queries), session_.now(), session_.random(), wants_stamps);
+                                         std::move(queries), session_.now(), session_.random(), wants_stamps,
+                                         /*wants_stop_tags=*/true);
     if (!requester) return failure("the request"_t, requester.error());
     batches.push_back({{rights.begin(), end}, *std::move(requester)});
     rights.erase(rights.begin(), end);
@@ -242,7 +244,8 @@ std::set<Identity> late_hospitals(DoctorSession& session, std::span<const roles:
   for (const roles::agent::Right& right : rights) {
     if (!right.is_in_force(now)) continue;
     hospitals.insert(right.key.hospital);
-    is_unread = is_unread || (right.kind == roles::agent::RightKind::grant && !right.is_used);
+    const bool is_unused = right.kind == roles::agent::RightKind::grant && !right.is_used;
+    is_unread = is_unread || (is_unused && !roles::agent::is_empty_right(session.step(), right));
   }
   if (!is_unread || hospitals.size() < 2) return {};
   std::erase_if(session.late_since, [&](const auto& one) { return distance(one.second, now) > remembered_for; });

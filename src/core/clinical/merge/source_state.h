@@ -45,6 +45,7 @@ enum class SourceReason : std::uint8_t {
   reader_restored,
   not_in_wallet,
   correction_missing,
+  not_given,  // An emergency's list lacks as many records as the detail says, and they may be urgent.
   unreadable,
   unavailable,
   urgent_loading,
@@ -59,6 +60,7 @@ enum class SourceReason : std::uint8_t {
   removed,  // The patient had removed the hospital, or had not added it yet, or was treated there under a temporary number.
   inherited_feed,
   index_outdated,
+  nothing_shared,
   without_allergies,
   chosen,
   // until

@@ -66,6 +66,7 @@ class BasisBuilder {
       const bool is_newest_emergency = right.kind == RightKind::emergency && (!basis_.emergency || key.second == newest_emergency_);
       if (is_newest_emergency && right.has_ended && now_ < right.until) basis_.lacks_gone = true;
     }
+    add_stopped_entries();
     add_ended_consents();
     add_register_notes();
     add_lost_periods();
@@ -228,6 +229,14 @@ class BasisBuilder {
     }
   }
 
+  void add_stopped_entries() {
+    std::vector<RightKey> in_force;
+    for (const auto& [key, right] : rights_) {
+      if (right_in_force(key.first, key.second) != nullptr) in_force.push_back(right.key);
+    }
+    basis_.stopped = stopped_entries(view_, in_force);
+  }
+
   // The end of a hospital's last consent is a gap even if no record has left, since later ones no longer come.
   void add_ended_consents() {
     std::map<Identity, Time> ends;
@@ -362,6 +371,7 @@ class BasisBuilder {
 
   void add_consent(HospitalBasis& hospital, const Right& right) {
     const Listing& listing = right.listing;
+    hospital.shares_nothing = (hospital.shares_nothing || !hospital.is_granted) && is_empty_right(view_, right);
     hospital.is_granted = true;
     (right.grant.topics == 0 ? hospital.hold_gaps.has_unseen : hospital.has_waiting_history) |= listing.hold_gaps.has_unseen;
     hospital.hold_gaps.omits_confidential |= listing.hold_gaps.omits_confidential;
@@ -395,7 +405,7 @@ class BasisBuilder {
   // A later grant proves nothing, because it may add a single record. Neither does the time of a grant, because the wallet
   // may not have synced: that time is only the upper bound.
   static void add_cutoff(HospitalBasis& hospital, const OldestGrant& oldest) {
-    if (hospital.topics != 0) return;
+    if (hospital.topics != 0 || hospital.shares_nothing) return;
     hospital.cutoff = oldest.newest_record == Time(0) ? oldest.given : std::min(oldest.given, oldest.newest_record);
   }
 
@@ -417,10 +427,21 @@ class BasisBuilder {
   ChartBasis basis_;
 };
 
+// The patient's wallet marks an entry for all readers, also for one who has its stop.
+bool has_its_stop(const clinical::Chart& chart, const clinical::Entry& entry) {
+  if (entry.is_ended_by_tag) return true;
+  if (!entry.changed_by || entry.status != clinical::Status::past) return false;
+  const clinical::Entry& change = chart.entries[*entry.changed_by];
+  return change.kind == entry.kind && clinical::is_ending(change);
+}
+
 // `head` is the record of the entry that heads the line.
 bool is_marked(const clinical::Chart& chart, const ChartBasis& basis, const clinical::Entry& entry, const ReadableRow& head) {
-  if (entry.is_ended_by_tag) return false;
+  if (has_its_stop(chart, entry)) return false;
   const ReadableRow& record = basis.records.at(entry.source);
+  const bool is_taken = entry.kind == clinical::Kind::medicine && entry.status <= clinical::Status::planned;
+  if (is_taken && basis.stopped.contains({record.row.key.hospital, record.row.key.place, static_cast<std::uint32_t>(entry.position)}))
+    return true;
   // Another right has brought an update, and answers for the line from there on.
   const bool is_overtaken = record.fixed_grant && !head.is_own && head.row.key.hospital == record.row.key.hospital &&
                             head.row.find(*record.fixed_grant) == nullptr;

@@ -6,6 +6,7 @@
 
 #include "core/clinical/merge/chart.h"
 #include "core/roles/doctor/records/record_catalogue.h"
+#include "core/roles/doctor/records/stopped_medicines.h"
 
 namespace caduceus::roles::agent {
 
@@ -54,6 +55,7 @@ struct HospitalBasis {
   HoldGaps hold_gaps{};  // `has_unseen` only of grants that do not follow
   bool has_waiting_history = false;  // The patient has yet to say whether to share history that came after the consent.
   Time granted{};  // when its newest consent was given
+  bool shares_nothing = false;  // all of its grants are empty
 
   [[nodiscard]] bool has_answered() const { return as_of != Time(UINT64_MAX); }
 };
@@ -80,6 +82,7 @@ struct ChartBasis {
   Waiting waiting{};
   std::map<Identity, LostPeriods> lost_periods{};  // of the hospitals that the chart draws on
   std::map<Identity, HospitalCondition> conditions{};
+  std::set<StoppedEntry> stopped{};
 };
 
 // `home` is the doctor's hospital. The caller checks the licence: check_may_read().

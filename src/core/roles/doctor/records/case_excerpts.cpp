@@ -40,7 +40,7 @@ class ExcerptTaker {
 
   void take(const Excerpt& excerpt) {
     for (const ExcerptRecord& one : excerpt.records.items) records_.emplace(one.head.htxm, &one);
-    known_.left_out = excerpt.left_out;
+    known_.left_out = excerpt.left_out + excerpt.page.unreadable;
     erase_excerpt_records(step_, right_.key);
     for (const CatalogueItem& item : excerpt.page.items.items) take(item);
     take_back_given(step_, right_.key, known_, named_);

@@ -16,7 +16,7 @@ struct CaseExcerpt {
   std::uint64_t number = 0;  // of the newest change that was taken
   bool has_content = false;  // that change was no withdrawal
   Time as_of{};
-  std::uint32_t left_out = 0;  // urgent records
+  std::uint32_t left_out = 0;  // records that are urgent, or may be
   Many<RecordPlace> given{};  // ascending: the records that excerpts have named, and that the hospital had not listed
   std::optional<Refusal> refusal{};  // by which a holder has suspended the right
 

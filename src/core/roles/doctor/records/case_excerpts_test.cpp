@@ -224,6 +224,19 @@ TEST_F(SilentHospital, its_catalogue_takes_back_the_marks_of_a_full_excerpt) {
   EXPECT_EQ(shown(), "1 9");
 }
 
+TEST_F(SilentHospital, an_excerpt_brings_its_stop_tags_and_its_gap) {
+  Excerpt excerpt = excerpt_with({2, 3});
+  excerpt.page.stop_tags = StopTags{{{{{2, 1}, 0, 7}, {{3, 1}, 4, 8}}}, {{8, 100}}};
+  excerpt.page.unreadable = 2;
+  excerpt.left_out = 1;
+  take({reply(5, excerpt)});
+  EXPECT_EQ(basis().stopped, (std::set<StoppedEntry>{{storing, {3, 1}, 4}}));
+  EXPECT_EQ(excerpt_of(writes, key).left_out, 3U);
+  CataloguePage page{.cursor = {++changes}, .stop_tags = StopTags{excerpt.page.stop_tags->medicines, {{100}}}};
+  EXPECT_TRUE(take_result(writes, key, next_query(right()), std::move(page), later));
+  EXPECT_TRUE(basis().stopped.empty()) << "the hospital's own answer replaces them";
+}
+
 TEST_F(SilentHospital, a_record_that_is_not_as_signed_counts_as_left_out) {
   Excerpt excerpt = excerpt_with({2, 3});
   excerpt.records.items[0].emr.value.push_back(0);

@@ -27,7 +27,17 @@ std::optional<CatalogueGrant> catalogue_grant_of(const WriteSet& view, const Gra
   return CatalogueGrant{grant, std::move(held->terms), std::move(held->keys)};
 }
 
+bool is_empty_grant(const WriteSet& view, const GrantId& id) {
+  const auto held = view.get(catalogue_grants, id);
+  return held && held->terms.chosen.items.empty() && !held->terms.follows();
+}
+
 namespace agent {
+
+bool is_empty_right(const WriteSet& view, const Right& right) {
+  const bool may_be = right.grant.consent && right.grant.topics == 0 && right.listing.items == 0 && right.listing.waiting == 0;
+  return may_be && is_empty_grant(view, right.grant.id);
+}
 
 std::vector<GrantedRecord> granted_records(const WriteSet& view, const GrantId& id) {
   const GrantOutline grant = view.get(grant_outlines, id).value();

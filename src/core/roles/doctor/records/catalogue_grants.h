@@ -25,8 +25,13 @@ void take_stated_name(WriteSet& step, const Identity& patient, const StatedName&
 [[nodiscard]] Checked<Received> keep_grant(WriteSet& step, CatalogueGrantContent content, Time now);
 // Returns nothing for a list grant.
 [[nodiscard]] std::optional<CatalogueGrant> catalogue_grant_of(const WriteSet& view, const Grant& grant);
+// Says whether a grant has neither records nor topics. It only brings stop tags, so the doctor's lists of grants leave it out.
+[[nodiscard]] bool is_empty_grant(const WriteSet& view, const GrantId& id);
 
 namespace agent {
+
+// Says the same of a right, and seldom has to read its terms.
+[[nodiscard]] bool is_empty_right(const WriteSet& view, const Right& right);
 
 struct GrantedRecord {
   RecordPlace place{};

@@ -8,6 +8,7 @@
 #include "core/roles/doctor/records/catalogue_grants.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
 #include "core/roles/doctor/records/patient_index.h"
+#include "core/roles/doctor/records/stopped_medicines.h"
 #include "core/roles/records/patient_document.h"
 
 namespace caduceus::roles::agent {
@@ -179,6 +180,7 @@ void take_totals(WriteSet& step, Right& right, const CataloguePage& page) {
   listing.waits_for_urgent = page.urgent_waiting > 0;
   listing.stamp = page.stamp;
   if (std::exchange(listing.hold_gaps, page.hold_gaps) != page.hold_gaps) count_change(step, right.key.patient);
+  if (page.stop_tags) take_stop_tags(step, right.key, *page.stop_tags, listing.has_restarted ? EarlierTags::kept : EarlierTags::replaced);
   if (page.has_more && page.items.items.empty()) return;  // There may have been no room for the tags.
   auto tags = updated_marks(listing, listing.outdated_tags.items, page.outdated_tags.items);
   if (tags != listing.outdated_tags.items || page.unreadable != listing.unreadable) count_change(step, right.key.patient);
@@ -325,6 +327,7 @@ void take_excerpt_item(WriteSet& step, Right& right, const CatalogueItem& item, 
 void take_excerpt_notes(WriteSet& step, Right& right, const CataloguePage& page, Time as_of) {
   take_registered_name(step, right.key.patient, page);
   take_register_note(step, right, page.note, false, as_of);
+  if (page.stop_tags) take_stop_tags(step, right.key, *page.stop_tags, EarlierTags::kept);
 }
 
 void note_failure(WriteSet& step, const RightKey& key, std::optional<Refusal> refusal) {

@@ -9,6 +9,7 @@
 #include "core/roles/doctor/records/doctor_deliveries.h"
 #include "core/roles/doctor/records/patient_index.h"
 #include "core/roles/doctor/records/rights_overview.h"
+#include "core/roles/doctor/records/stopped_medicines.h"
 
 namespace caduceus::roles::agent {
 namespace {
@@ -314,6 +315,7 @@ void prune(WriteSet& step, Time now) {
   for (const Right& right : rights_of(step, std::nullopt)) {
     if (right.kind == RightKind::emergency) emergencies.insert(right.key.id);
     if (right.is_over(now)) over[{right.key.patient, right.key.hospital}].insert(right.key.id);
+    if (right.is_over(now)) forget_stop_tags(step, right.key);
     note_ended_consent(step, right, now);
     if (right.until <= now) step.erase(reader_rights, right.key);
   }

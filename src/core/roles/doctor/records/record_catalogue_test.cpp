@@ -386,6 +386,131 @@ TEST_F(ReaderRows, the_marks_of_a_grant_that_does_not_follow_count_until_a_later
   EXPECT_TRUE(std::ranges::none_of(row.covers.items, [](const Cover& one) { return std::ranges::count(one.outdated.items, 0U) > 0; }));
 }
 
+// Each record has one entry. Tag 7 stands for warfarin, and tag 8 for metformin.
+struct ReaderStops : ReaderRows {
+  // Lists the records, of which each has the medicine with that tag.
+  void tag(const RightKey& key, const std::map<std::uint32_t, StopTag>& medicines, std::vector<StopTag> stopped, bool restarts = false) {
+    CataloguePage page{.is_from_beginning = restarts, .cursor = {++changes}, .stop_tags = StopTags{{}, {std::move(stopped)}}};
+    for (const auto& [n, medicine] : medicines) {
+      page.items.items.push_back(item(n));
+      page.stop_tags->medicines.items.push_back({{n, 1}, 0, medicine});
+    }
+    take(key, std::move(page));
+  }
+  static std::string statement(const std::string& name, const std::string& status, const std::string& year) {
+    return R"({"resourceType":"MedicationStatement","status":")" + status + R"(","medicationCodeableConcept":{"text":")" + name +
+           R"("},"effectiveDateTime":")" + year + R"(","dateAsserted":")" + year + "\"}";
+  }
+  // Returns the numbers of the records whose entries are marked.
+  [[nodiscard]] Numbers marked() const {
+    const ChartBasis all = basis();
+    clinical::ChartInput input;
+    for (const ReadableRow& one : all.records) input.sources.push_back(one.source());
+    input.json_of = [&](std::size_t i) { return contents.at(all.records[i].row.key.place.batch); };
+    const clinical::Chart chart = clinical::chart_of(input);
+    Numbers numbers;
+    for (const std::size_t i : outdated_entries(chart, all)) numbers.push_back(all.records[chart.entries[i].source].row.key.place.batch);
+    std::ranges::sort(numbers);
+    return numbers;
+  }
+
+  std::map<std::uint32_t, std::string> contents{{1, statement("Warfarin", "active", "1960")},
+                                                {2, statement("Metformin", "active", "1960")},
+                                                {3, statement("Warfarin", "stopped", "1962")},
+                                                {4, statement("Warfarin", "active", "1964")},
+                                                {5, statement("Warfarin", "completed", "1950")}};
+};
+
+TEST_F(ReaderStops, a_hidden_stop_marks_another_hospitals_entry) {
+  tag(give({1, 2}), {{1, 7}, {2, 8}}, {100});
+  const RightKey other = give({}, 0, elsewhere);
+  const std::uint64_t before = basis().version;
+  tag(other, {}, {101, 102});
+  EXPECT_EQ(marked(), Numbers{});
+  EXPECT_EQ(basis().version, before) << "fillers are no news";
+  tag(other, {}, {7, 101});
+  EXPECT_EQ(marked(), Numbers{1});
+  EXPECT_GT(basis().version, before);
+  tag(other, {}, {101, 102});
+  EXPECT_EQ(marked(), Numbers{}) << "the stop was withdrawn";
+}
+
+TEST_F(ReaderStops, tags_outlast_an_outage_and_a_restore_but_not_their_right) {
+  tag(give({1}), {{1, 7}}, {100});
+  const RightKey other = give({}, 0, elsewhere);
+  tag(other, {}, {7});
+  note_failure(writes, other);
+  EXPECT_EQ(marked(), Numbers{1});
+  list(other, {});
+  EXPECT_EQ(marked(), Numbers{1}) << "a page without tags changes none";
+  tag(other, {}, {101}, true);
+  EXPECT_EQ(marked(), Numbers{1});
+  end_right(writes, other);
+  EXPECT_EQ(marked(), Numbers{});
+  prune(writes, points.policy.expires);
+  EXPECT_FALSE(writes.has_under(Table<RightKey, Byte>{doctor_table::stop_tags}, {}));
+}
+
+TEST_F(ReaderStops, a_stop_counts_until_another_right_at_its_hospital_brings_the_next_order) {
+  tag(give({1}, 0, elsewhere), {{1, 7}}, {100});
+  tag(give({}), {}, {7});
+  tag(give({2}), {{2, 8}}, {101});
+  EXPECT_EQ(marked(), Numbers{1});
+  const RightKey extension = give({4});
+  tag(extension, {{4, 7}}, {101});
+  EXPECT_EQ(marked(), Numbers{});
+  tag(extension, {{4, 7}}, {7});
+  EXPECT_EQ(marked(), (Numbers{1, 4})) << "that order was stopped, too";
+}
+
+TEST_F(ReaderStops, a_second_consent_for_the_same_order_overrules_no_stop) {
+  tag(give({1}), {{1, 7}}, {7});
+  tag(give({1}), {{1, 7}}, {100});
+  EXPECT_EQ(marked(), Numbers{1});
+}
+
+TEST_F(ReaderStops, a_finished_course_gets_no_mark) {
+  tag(give({5}), {{5, 7}}, {7});
+  EXPECT_EQ(marked(), Numbers{});
+}
+
+TEST_F(ReaderStops, the_wallets_mark_is_not_shown_to_a_reader_who_has_the_stop) {
+  CatalogueItem first = item(1);
+  first.outdated.items = {0};
+  list(give({1}, 1, elsewhere), {first});
+  EXPECT_EQ(marked(), Numbers{1});
+  list(give({3, 4}, 1), {item(3), item(4)});
+  EXPECT_EQ(marked(), Numbers{});
+}
+
+TEST_F(ReaderStops, the_same_tags_again_read_one_row) {
+  for (const std::uint32_t count : {20U, 200U}) {
+    StopTags tags{{}, {{7}}};
+    for (const std::uint32_t n : up_to(count)) tags.medicines.items.push_back({{n, 1}, 0, n});
+    const RightKey key = give(up_to(count));
+    take_stop_tags(writes, key, tags, EarlierTags::replaced);
+    MemoryTables stored;
+    stored.apply(writes);
+    const CountingTables counted(stored);
+    WriteSet refresh(counted);
+    take_stop_tags(refresh, key, tags, EarlierTags::replaced);
+    EXPECT_EQ(counted.reads(), 1U);
+    EXPECT_TRUE(refresh.writes().empty());
+  }
+}
+
+TEST_F(ReaderRows, an_empty_grant_shares_nothing_and_has_no_cutoff) {
+  give_and_read({1});
+  list(give({}, 0, elsewhere), {});
+  EXPECT_FALSE(basis().hospitals.at(storing).shares_nothing);
+  EXPECT_TRUE(basis().hospitals.at(elsewhere).shares_nothing);
+  EXPECT_FALSE(basis().hospitals.at(elsewhere).cutoff);
+  EXPECT_EQ(grants_in_force(writes, now), 1U);
+  give({2}, 0, elsewhere);
+  EXPECT_FALSE(basis().hospitals.at(elsewhere).shares_nothing);
+  EXPECT_TRUE(basis().hospitals.at(elsewhere).cutoff);
+}
+
 TEST_F(ReaderRows, history_waits_only_under_a_grant_that_follows) {
   take(give({}), CataloguePage{.cursor = {++changes}, .hold_gaps = {true}});
   EXPECT_FALSE(basis().hospitals.at(storing).has_waiting_history);

@@ -1,5 +1,7 @@
 #include "core/roles/doctor/records/rights_overview.h"
 
+#include "core/roles/doctor/records/catalogue_grants.h"
+
 namespace caduceus::roles::agent {
 namespace {
 
@@ -28,7 +30,7 @@ bool is_refused_as_forged(const Right& right) {
 
 std::size_t count_grants(const WriteSet& view, std::span<const Right> rights, Time now) {
   return static_cast<std::size_t>(std::ranges::count_if(rights, [&](const Right& right) {
-    if (right.kind != RightKind::grant || !right.is_in_force(now)) return false;
+    if (right.kind != RightKind::grant || !right.is_in_force(now) || is_empty_right(view, right)) return false;
     const GrantHistory history = view.get(doctor_grant_histories, right.grant.id).value_or(GrantHistory{});
     return !history.end && history.used < right.grant.uses;
   }));

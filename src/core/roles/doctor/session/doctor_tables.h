@@ -46,6 +46,7 @@
   X(178, known_givers, cache)                                                           \
   X(240, reader_rights, cache)                                                          \
   X(241, reader_rows, cache)                                                            \
+  X(232, stop_tags, cache)                                                              \
   X(242, reader_progress, cache)                                                        \
   X(233, rights_overview, cache)                                                        \
   X(234, confirmed_stamps, cache)                                                       \
