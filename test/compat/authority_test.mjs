@@ -166,6 +166,8 @@ async function devnetUpChangesNothing() {
   const script = join(here, '../../tools/devnet/devnet.mjs');
   const where = ['--dir', net.dir, '--build', net.build, '--port', String(net.port)];
   const { status, err, json } = await run(process.execPath, [script, 'up', ...where, '--json']);
+  // The script also starts a second miner, which is not among the servers that this test stops at its end.
+  await net.daemon('m2').stop();
   expect(status === 0 && json.handed_over === false && json.pin_file === null, `${err} ${shown(json)}`);
   expect(!(await net.of('h1', 'hospital', 'shares')).handed_over, 'the authority has handed over');
   expect(!(await net.of('dr-okafor', 'doctor', 'status', '--offline')).has_pin, 'a doctor was given a PIN');
