@@ -77,6 +77,8 @@ export function hl7Rows({ mllpPort, siv, chartOf }) {
     row(since020, 'the new number', message('ADT^A08', [pid(6100, 'Dahl^Siv', '19750101'), 'AL1|1||Latex']), 'AA stored'),
     row(since020, 'a merge of two members', message('ADT^A40', [member, 'MRG|8008^^^H2^MR']), 'AE patient_other'),
     row(since020, 'a moved account', message('ADT^A44', [stranger, 'MRG|8008^^^H2^MR']), 'AE move_not_followed'),
+    // Release 0.4.0 answers "AA merged". CHANGELOG.md announces this break, and no release has documented the new answer yet.
+    row([], 'a merge into an unknown number', message('ADT^A40', [pid(6200, 'Dahl^Siv', '19750101'), 'MRG|6100^^^H2^MR']), 'AA send_again'),
 
     [
       since020,
