@@ -1,9 +1,10 @@
 // Plays several lives at once in one new network. They wait for each other at each change of the network.
+import { secretWeights } from './exits.ts';
 import type { KnownFault } from './known_faults.ts';
 import { Life, type Weights } from './life.ts';
 import { Network, type Programs } from './network.ts';
 import { outageWeights, weightsWhileClosed } from './outages.ts';
-import { changeOf, scheduleOf, scheduleWithOutages } from './schedule.ts';
+import { changeOf, scheduleOf, scheduleWithOutages, scheduleWithSecrets } from './schedule.ts';
 import { type Step, textOf } from './steps.ts';
 
 export interface Setting extends Programs {
@@ -45,19 +46,25 @@ async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
   }
 }
 
+/** The kinds of lives, each with its usual number of events. The last two end with each hospital down in turn. */
+export const themes = {
+  mixed: { length: 60, scheduleOf, weights: {} },
+  outages: { length: 36, scheduleOf: scheduleWithOutages, weights: outageWeights },
+  secrets: { length: 44, scheduleOf: scheduleWithSecrets, weights: secretWeights },
+};
+
 /** What decides the lives of a seed. */
 export interface Plan {
   length: number;
   weights: Weights;
-  /** The lives are weighted towards emergencies, and end with each hospital down in turn. */
-  hasOutages: boolean;
+  theme: keyof typeof themes;
 }
 
 /** Plays the random lives that a seed names. */
-export function playSeed(setting: Setting, seed: number, count: number, { length, weights, hasOutages }: Plan) {
-  const schedule = (hasOutages ? scheduleWithOutages : scheduleOf)(seed, length);
+export function playSeed(setting: Setting, seed: number, count: number, { length, weights, theme }: Plan) {
+  const schedule = themes[theme].scheduleOf(seed, length);
   const closing = schedule.find(({ event }) => event === 'closeApps')?.id ?? Infinity;
-  const weightsAt = (id: number) => ({ ...(hasOutages && outageWeights), ...weights, ...(id > closing && weightsWhileClosed) });
+  const weightsAt = (id: number) => ({ ...themes[theme].weights, ...weights, ...(id > closing && weightsWhileClosed) });
   return playBatch(setting, Array(count).fill(schedule), async (life, period) => {
     const end = schedule[period]?.id ?? length + 1;
     for (let id = (schedule[period - 1]?.id ?? 0) + 1; id < end && !life.isOver; ++id) {

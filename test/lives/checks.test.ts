@@ -9,7 +9,17 @@ import { checkChart, checkCopy } from './checks.ts';
 import { marker, markersIn } from './markers.ts';
 import { PlainFiles } from './plain_files.ts';
 import { Secrets } from './secrets.ts';
-import { type Consent, type Doctor, type Emergency, entryOf, type Fact, type MedicalRecord, type Person, Truth } from './truth.ts';
+import {
+  type Consent,
+  type Doctor,
+  type Emergency,
+  entryOf,
+  type Fact,
+  type Hospital,
+  type MedicalRecord,
+  type Person,
+  Truth,
+} from './truth.ts';
 
 /** A patient takes an ordinary and a sensitive medicine, and gives a doctor a following consent as the app proposes it. */
 function scene(reader?: 'outsider') {
@@ -44,6 +54,7 @@ function scene(reader?: 'outsider') {
   };
   const [ordinary, sensitive] = [medicine(1, false), medicine(2, true)];
   const consent: Consent = truth.propose(3, person, { reader: reader ?? doctor, follows: !reader, topics: 'summary', until: 10 });
+  truth.complete(consent, false);
   truth.consents.push(consent);
   const add = (fact: Fact, role: MedicalRecord['role']) => fact.records[fact.records.push(record(4, fact, role)) - 1] as MedicalRecord;
 
@@ -61,7 +72,19 @@ function scene(reader?: 'outsider') {
     };
     return checkChart(truth, person, chart, entitlement, '').map(({ rule }) => rule);
   };
-  return { truth, doctor, consent, ordinary, sensitive, add, rulesOf };
+  return { truth, doctor, consent, ordinary, sensitive, medicine, add, rulesOf };
+}
+
+/** The same patient also uses h2, and gives the consent again at step 5. `atH2` moves a record there, and to step 6. */
+function secondHospital(tellsHospitals: boolean, secretSince?: number) {
+  const all = scene();
+  const { truth, doctor, sensitive } = all;
+  sensitive.person.links.set('h2', { hasNumber: true, name: 'Nora' });
+  sensitive.secretSince = secretSince;
+  const consent = truth.propose(5, sensitive.person, { reader: doctor, follows: true, topics: 'summary', until: 10 });
+  truth.complete(consent, tellsHospitals);
+  const atH2 = (record: MedicalRecord) => Object.assign(record, { id: 6, hospital: 'h2' as Hospital });
+  return { ...all, consent, atH2 };
 }
 
 const line = (fact: Fact, more = {}) => ({ name: fact.name, text: entryOf(fact).word, labels: [], warnings: [], ...more });
@@ -82,6 +105,7 @@ test('what was stopped or corrected needs a mark, even if the reader does not ge
   consent.follows = false;
   const record = add(ordinary, 'stop');
   assert.deepEqual(rulesOf([line(ordinary)]), ['looks current']);
+  assert.deepEqual(rulesOf([line(ordinary)], { state: 'partial', reason: 'nothing_shared' }), ['looks current']);
   assert.deepEqual(rulesOf([line(ordinary, { warnings: ['may be outdated'] })]), []);
   record.role = 'correction';
   assert.deepEqual(rulesOf([line(ordinary)]), ['missing', 'looks current']);
@@ -145,6 +169,41 @@ test('a word leaks if it is withheld, repeats what is withheld, was refused, or 
   assert.deepEqual(rulesOf(ordinary.name, 'h2'), ['leak']);
   for (const record of sensitive.records) record.state = 'refused';
   assert.deepEqual(rulesOf(sensitive.name), ['done after all']);
+});
+
+test('after either answer a second hospital repeats no secret, and only a told one shares new records', () => {
+  const verdicts = (tellsHospitals: boolean) => {
+    const { truth, consent, sensitive, medicine, add, atH2 } = secondHospital(tellsHospitals, 2);
+    assert.deepEqual(truth.concernedHospitals(consent), ['h2']);
+    const records = [atH2(add(sensitive, 'repeat')), atH2(entryOf(medicine(6, false))), entryOf(medicine(7, false))];
+    return records.map((record) => truth.underConsent(consent, record));
+  };
+  assert.deepEqual(verdicts(true), ['never', 'must', 'may']);
+  assert.deepEqual(verdicts(false), ['never', 'never', 'may']);
+});
+
+test('only a repeat at another hospital may pass a consent, and only before the app knows the secret', () => {
+  const { truth, consent, sensitive, add, atH2 } = secondHospital(false);
+  const repeats = [Object.assign(add(sensitive, 'repeat'), { id: 6 }), atH2(add(sensitive, 'repeat'))];
+  const verdicts = () => repeats.map((record) => truth.underConsent(consent, record));
+  assert.deepEqual(verdicts(), ['never', 'may']);
+  sensitive.secretSince = 5;
+  assert.deepEqual(verdicts(), ['never', 'never']);
+});
+
+test('an emergency has what is only labelled, and a hidden repeat only at an untold hospital before the app runs', () => {
+  const { truth, doctor, sensitive, add, atH2 } = secondHospital(false);
+  const emergency = { id: 7, person: sensitive.person, doctor, until: 1, isEnded: false, isDoubtful: false };
+  const [stop, repeat] = [add(sensitive, 'stop'), atH2(add(sensitive, 'repeat'))];
+  const verdicts = () => [stop, repeat].map((record) => truth.inEmergency(emergency, record));
+  assert.deepEqual(verdicts(), ['must', 'must']);
+  sensitive.isHidden = true;
+  assert.deepEqual(verdicts(), ['never', 'may']);
+  sensitive.toldHospitals = ['h2'];
+  assert.deepEqual(verdicts(), ['never', 'never']);
+  sensitive.toldHospitals = undefined;
+  repeat.isKnownToApp = true;
+  assert.deepEqual(verdicts(), ['never', 'never']);
 });
 
 test('a copy for an outsider has what was chosen, and nothing else', () => {

@@ -34,6 +34,8 @@ export interface Entitlement {
 
 // These reasons say that a chart is loading or was never meant to follow, and not that records are missing.
 const transientReasons = ['loading', 'urgent_loading', 'index_loading', 'unchecked', 'no_consent', 'not_listed', 'unavailable'];
+// These say that records are kept from the reader. That excuses neither a record that the reader must get, nor an unmarked entry.
+const withholdingReasons = ['nothing_shared', 'waiting_history', 'not_given'];
 
 /** A chart may call a running hospital incomplete only if something has happened that can keep records there from this reader. */
 function mayBeIncomplete(truth: Truth, person: Person, hospital: Hospital, { verdict }: Entitlement) {
@@ -45,7 +47,7 @@ function mayBeIncomplete(truth: Truth, person: Person, hospital: Hospital, { ver
 function namesAsMissing(truth: Truth, chart: ChartSummary, hospital: Hospital) {
   const source = chart.sources.hospitals.find((one) => one.hospital === hospital);
   if (hospital === truth.down) return source !== undefined && source.state !== 'current';
-  return source?.state === 'partial' && !transientReasons.includes(source.reason);
+  return source?.state === 'partial' && ![...transientReasons, ...withholdingReasons].includes(source.reason);
 }
 
 function currentLines(chart: ChartSummary, { kind, name }: Fact): ChartLine[] {
@@ -81,7 +83,8 @@ function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: E
     role === 'stop' && state === 'queued' && author === entitlement.reader;
   if (fact.isDoubtful || fact.records.some(isOwnWaitingStop)) return found;
   if (end) {
-    const misleading = outlastsOutage && end.hospital === truth.down ? lines : lines.filter(isPlain);
+    // An excerpt has the stop itself. For a stop that the reader may not get, a mark is all that is promised.
+    const misleading = outlastsOutage && end.hospital === truth.down && verdict(end) !== 'never' ? lines : lines.filter(isPlain);
     if (misleading.length > 0 && mustLearnOf(end) && !isExcused(end)) say('looks current', end, 'shows the fact as current despite');
     else if (
       end.role === 'stop' &&

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { events, leftOut } from './events/index.ts';
+import { events, leftOut, topics } from './events/index.ts';
+import { secretWeights } from './exits.ts';
 import { fixedFaults } from './fixed_faults.ts';
 import { knownFaults } from './known_faults.ts';
-import { changeOf, faultOfSchedule, scheduleOf, scheduleWithOutages } from './schedule.ts';
+import { changeOf, faultOfSchedule, scheduleOf, scheduleWithOutages, scheduleWithSecrets } from './schedule.ts';
 import { parseSteps, type Step, textOf } from './steps.ts';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -77,6 +78,24 @@ test('lives with outages close their apps, let a month pass, and end with the co
       );
     }
   }
+});
+
+test('lives with secrets close their apps, and end with the comparison', () => {
+  for (const length of [10, 11, 44, 60]) {
+    for (let seed = 0; seed < 50; ++seed) {
+      const steps = scheduleWithSecrets(seed, length);
+      assert.equal(faultOfSchedule(steps), undefined);
+      assert.ok(steps.every(({ id }, index) => id > (steps[index - 1]?.id ?? 0) && id <= length));
+      assert.deepEqual(
+        steps.slice(-2).map(({ event }) => event),
+        ['closeApps', 'outages'],
+      );
+    }
+  }
+  assert.deepEqual(
+    Object.keys(secretWeights).filter((name) => !(name in events) && !(name in topics) && !name.includes('=')),
+    [],
+  );
 });
 
 test('each known fault has a name of its own, and an example that consists of events', () => {

@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { ChartSummary } from '../../web/src/api_types.ts';
 import { type Answer, Browser, type Listener, type Operation, Shell } from './actor.ts';
+import { Exits } from './exits.ts';
 import { inventedWord, marker, markersIn } from './markers.ts';
 import type { Login, Network } from './network.ts';
 import { filesIn } from './plain_files.ts';
@@ -87,6 +88,7 @@ function newTruth(index: number, now: Date) {
 
 export class Family {
   readonly truth: Truth;
+  readonly exits: Exits;
   /** The id of the step that is being played. */
   step = 0;
   /** The commands of that step, and the outputs and violations that nobody has judged yet. */
@@ -119,6 +121,7 @@ export class Family {
     readonly index: number,
   ) {
     this.truth = newTruth(index, net.now);
+    this.exits = new Exits(this.truth);
     for (const part of ['directories', 'files']) mkdirSync(this.path(part), { recursive: true });
   }
 
@@ -202,9 +205,10 @@ export class Family {
     return this.excerptReads.some((one) => one.doctor === doctor && one.person === person && one.hospital === hospital);
   }
   noteExcerptReads(doctor: Doctor, person: Person, { sources }: ChartSummary) {
-    for (const { hospital, reason } of sources.hospitals)
-      if (reason.startsWith('excerpt_') && !this.hasReadExcerpt(doctor, person, hospital))
-        this.excerptReads.push({ doctor, person, hospital });
+    for (const { hospital } of sources.hospitals.filter(({ reason }) => reason.startsWith('excerpt_'))) {
+      this.exits.noteExcerpt(doctor, person, hospital);
+      if (!this.hasReadExcerpt(doctor, person, hospital)) this.excerptReads.push({ doctor, person, hospital });
+    }
   }
 
   // Expectations

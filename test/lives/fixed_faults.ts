@@ -1,6 +1,33 @@
 // Promises that the program once broke, each with the steps that showed it. All checks have to hold for them (--regressions).
 
 export const fixedFaults: Record<string, string> = {
+  // What the patient hides
+  'The stop of a hidden medicine stays out of emergencies.':
+    'join; write by=staff-h1 kind=medicine label=none; hide; firstCard app=closes; stop by=staff-h1; emergency by=staff-h4',
+  'A later order of a hidden medicine, and a letter that names it, stay out of emergencies and excerpts.': `join;
+    feed via=put kind=medicine label=none; hide; firstCard app=closes; mention as=entry; mention as=letter; emergency by=staff-h4;
+    down at=h1; emergency by=staff-h3; up at=h1`,
+  "The app hides another hospital's repeat from emergencies, and shows it again with its cause.": `join; addHospital at=h2 how=desk;
+    feed at=h1 via=put kind=problem label=none; hide others=untold; firstCard; mention at=h2; emergency by=staff-h4; hide`,
+  'A told hospital keeps a repeat out of emergencies while the app is closed.': `join; addHospital at=h2 how=desk;
+    feed at=h1 via=put kind=medicine label=none; firstCard; hide others=told app=closes; mention at=h2; emergency by=staff-h4`,
+  'The app proposes no record that repeats something sensitive.': `join; feed via=put kind=medicine label=sensitive; mention as=entry;
+    mention as=letter; feed via=put kind=allergy label=none; consent to=staff-h2 follows=no topics=all; readOverFhir; printSummary; link`,
+  'By default, a hospital that could repeat a secret shares no new records.': `join; addHospital at=h2 how=desk;
+    feed at=h1 via=put kind=allergy label=none; feed at=h2 via=put kind=medicine label=sensitive;
+    consent to=staff-h3 follows=yes others=unshared; mention at=h1; feed at=h1 via=put kind=problem label=none`,
+  'A told hospital holds a repeat back, and shares its other new records.': `join; addHospital at=h2 how=desk;
+    feed at=h2 via=put kind=medicine label=sensitive; consent to=staff-h3 follows=yes others=told app=closes; mention at=h1 as=entry;
+    mention at=h1 as=letter; feed at=h1 via=put kind=problem label=none`,
+  'A secret that comes after the consent is kept before and after the answer about other hospitals.': `join; addHospital at=h2 how=desk;
+    careTeam to=h1; feed at=h2 via=put kind=problem label=sensitive; mention at=h1; answerAboutHospitals others=told; mention at=h1;
+    feed at=h1 via=put kind=medicine label=none`,
+  'A summary does not have the stop of a medicine that it withholds.':
+    'join; feed via=hl7 kind=medicine; feed via=put kind=allergy label=none; hide fact=2; feedStop; printSummary',
+  'A consent for existing records learns of a stop at another hospital, while the app is closed.': `join; addHospital at=h2 how=desk;
+    feed at=h1 via=put kind=medicine label=none; consent to=staff-h3 follows=no; consent to=staff-h2 follows=no app=closes; stop by=staff-h2`,
+  "A doctor's unsent record waits encrypted.": 'join; down at=h1; write by=staff-h1 kind=medicine label=sensitive; up at=h1',
+
   // Writing in an emergency
   'A doctor with an open emergency can write, and the next emergency has it.':
     'join; feed via=put kind=medicine label=none; firstCard app=closes; emergency by=staff-h4; writeInEmergency; stopInEmergency; emergency by=staff-h3; openApp',

@@ -1,7 +1,7 @@
 // The one list of faults that the lives meet and that are not fixed yet. Whoever fixes a fault deletes its entry.
 // An entry recognises its fault as narrowly as it can, so that it hides no other. Its example has to go on failing (--examples).
 import type { Step } from './steps.ts';
-import { days, entryOf, type Hospital, isVersion, type MedicalRecord, type Truth } from './truth.ts';
+import { days, entryOf, type Hospital, type MedicalRecord, type Truth } from './truth.ts';
 import type { Rule, Violation } from './violation.ts';
 
 /** A violation, with the step after which it appeared and all steps up to that one. */
@@ -37,12 +37,6 @@ const after =
 /** A reader who has once been allowed a word is shown it again without a right. Any other reader learns it. */
 const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': pattern });
 
-const isInEmergency = ({ command = '' }: Sighting) => /doctor emergency|--case|-emergency$/.test(command);
-/** A record gives away its own word and the fact's name. A stop also repeats the dose. Any other word has come by another way. */
-const isToldBy = (records: MedicalRecord[], { word, record }: Sighting) =>
-  records.some(
-    (one) => word === undefined || word === one.word || word === one.fact.name || (one.role === 'stop' && record && isVersion(record)),
-  );
 const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
   steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
 const newKeys = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'];
@@ -54,18 +48,8 @@ const hasNewKeysSince = (id: number, sighting: Sighting) => keyChanges(sighting)
 /** The doctor has read the record under earlier keys. A hospital keeps those until the patient visits it. */
 const isReadBeforeNewKeys = (sighting: Sighting) =>
   keyChanges(sighting).length > 0 && stepsOf(sighting, ...newKeys, 'visitDesk').some(({ id }) => id >= (sighting.readAt ?? Infinity));
-const hiddenAt = ({ fact }: MedicalRecord, sighting: Sighting) =>
-  stepsOf(sighting, 'hide').findLast(({ args }) => args.fact === fact.id)?.id ?? Infinity;
-const later = ({ fact }: MedicalRecord, role: MedicalRecord['role'], than = 0) =>
-  fact.records.filter((one) => one.role === role && one.id > than);
-/** The reader's consents that withhold the record's fact, also those that have ended. */
-const withholding = ({ fact }: MedicalRecord, { truth, reader }: Sighting) =>
-  truth.consents.filter(
-    (one) =>
-      (one.reader === reader || (typeof reader === 'object' && one.reader === reader.hospital)) &&
-      one.person === fact.person &&
-      (one.withheld.has(fact) || fact.isSensitive),
-  );
+const hasPostedWithdrawal = ({ fact }: MedicalRecord) =>
+  fact.records.some(({ role, author }) => role === 'withdrawal' && author === 'post');
 
 const importedMedicines = (truth: Truth, at?: Hospital) =>
   truth.facts.filter((fact) => fact.kind === 'medicine' && entryOf(fact).author === 'import' && entryOf(fact).hospital === at);
@@ -74,101 +58,6 @@ const sharesProduct = about(
 );
 
 export const knownFaults: KnownFault[] = [
-  // What the patient hides
-  {
-    id: 'hidden-stop',
-    what: 'The stop of a medicine or diagnosis that is hidden from emergencies discloses it there.',
-    patterns: disclosure(
-      about(
-        (record, sighting) =>
-          record.fact.isHidden && isInEmergency(sighting) && isToldBy(later(record, 'stop', hiddenAt(record, sighting)), sighting),
-      ),
-    ),
-    example: 'join; write by=staff-h1 kind=medicine label=none; hide; firstCard; stop by=staff-h1; emergency by=staff-h4',
-  },
-  {
-    id: 'hidden-repeat',
-    what: 'A later record that repeats what is hidden from emergencies discloses it there.',
-    patterns: disclosure(
-      about(
-        (record, sighting) =>
-          record.fact.isHidden && isInEmergency(sighting) && isToldBy(later(record, 'repeat', hiddenAt(record, sighting)), sighting),
-      ),
-    ),
-    example: 'join; feed via=put kind=medicine label=none; hide; firstCard; mention; emergency by=staff-h4',
-  },
-  {
-    id: 'proposed-repeat',
-    what: 'The app proposes an unlabelled record that repeats something sensitive or hidden.',
-    patterns: disclosure(
-      about((record, sighting) =>
-        withholding(record, sighting).some(({ id }) =>
-          isToldBy(
-            later(record, 'repeat').filter((repeat) => repeat.id < id),
-            sighting,
-          ),
-        ),
-      ),
-    ),
-    example:
-      'join; feed via=put kind=medicine label=sensitive; mention; feed via=put kind=allergy label=none; consent to=staff-h2 follows=no',
-  },
-  {
-    id: 'repeat-elsewhere',
-    what: 'A following consent passes on what the patient has withheld at one hospital, when another hospital repeats it.',
-    patterns: disclosure(
-      about((record, sighting) =>
-        withholding(record, sighting).some(
-          ({ id, follows }) =>
-            follows &&
-            isToldBy(
-              later(record, 'repeat', id).filter(({ hospital }) => hospital !== entryOf(record.fact).hospital),
-              sighting,
-            ),
-        ),
-      ),
-    ),
-    example:
-      'join; addHospital at=h2 how=desk; feed at=h2 via=put kind=medicine label=sensitive; consent to=staff-h3 follows=yes; mention at=h1',
-  },
-  {
-    id: 'withheld-stop',
-    what: 'A consent or a summary has the stop of a medicine that it withholds.',
-    patterns: disclosure(
-      about(
-        (record, sighting) =>
-          withholding(record, sighting).length > 0 &&
-          isToldBy(
-            later(record, 'stop').filter(({ author }) => author !== 'put'),
-            sighting,
-          ),
-      ),
-    ),
-    example: 'join; feed via=hl7 kind=medicine; feed via=put kind=allergy label=none; hide fact=2; feedStop; printSummary',
-  },
-  {
-    id: 'stop-elsewhere',
-    what: 'A consent for existing records does not learn of a stop at a hospital from which nothing was chosen.',
-    patterns: {
-      'looks current': about(
-        ({ role, hospital, fact }, { truth, reader }) =>
-          role === 'stop' &&
-          hospital !== entryOf(fact).hospital &&
-          truth.consents.some(
-            (one) => one.reader === reader && !one.follows && ![...one.ticked].some((record) => record.hospital === hospital),
-          ),
-      ),
-    },
-    example: `join; addHospital at=h2 how=desk; feed at=h1 via=put kind=medicine label=none; consent to=staff-h3 follows=no;
-      consent to=staff-h2 follows=no; stop by=staff-h2`,
-  },
-  {
-    id: 'plain-while-waiting',
-    what: "A doctor's unsent record, and the body of a FHIR request, wait on the disk in plain text.",
-    patterns: { 'plain on disk': ({ what }) => /\/(unsent|fhir-bodies)\//.test(what) },
-    example: 'join; down at=h1; write by=staff-h1 kind=medicine label=sensitive',
-  },
-
   // New keys, and ended rights
   {
     id: 'search-after-new-keys',
@@ -254,7 +143,7 @@ export const knownFaults: KnownFault[] = [
         /revoked/.test(sighting.what) && stepsOf(sighting, 'withdrawCarer').some(({ id }) => id > (sighting.consent?.id ?? Infinity)),
     },
     follow: ({ consent, truth }) =>
-      Object.assign(consent ?? {}, { ticked: new Set(), hospitals: new Set(), undecided: new Set(truth.facts) }),
+      Object.assign(consent ?? {}, { ticked: new Set(), hospitals: new Set(), followed: new Set(), undecided: new Set(truth.facts) }),
     example: 'join; consent to=staff-h2 follows=yes; mistakeCarer; withdrawCarer',
   },
   {
@@ -346,7 +235,7 @@ export const knownFaults: KnownFault[] = [
     what: 'A withdrawal that is posted under a short id is acknowledged, and withdraws nothing.',
     patterns: {
       'looks current': about(({ role, author }) => role === 'withdrawal' && author === 'post'),
-      ...disclosure(about((record) => later(record, 'withdrawal').some(({ author }) => author === 'post'))),
+      ...disclosure(about(hasPostedWithdrawal)),
     },
     example: 'join; feed via=post kind=allergy; feedWithdrawal',
   },

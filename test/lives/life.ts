@@ -15,7 +15,7 @@ import { type Step, textOf } from './steps.ts';
 import type { Person } from './truth.ts';
 import { checkOf, describe, type Violation } from './violation.ts';
 
-/** Factors for the weights of events, by the name of an event or a topic. */
+/** Factors for the weights of events, by the name of an event or a topic, and for those of their choices, by an argument such as `label=sensitive`. */
 export type Weights = Record<string, number>;
 
 export interface Failure {
@@ -71,7 +71,9 @@ export class Life {
     const random = new Random(`${name} step ${id}`);
     const taste = (what: string) => new Random(`${name} taste ${what}`).pick([0.3, 1, 1, 3]);
     const topicOf = (event: string) => Object.keys(topics).find((topic) => event in (topics[topic] ?? {})) ?? '';
-    const person = random.pickBy(family.truth.people, ({ role }) => ({ adult: 6, child: 3, elder: 0.7 })[role] * taste(role));
+    const factorOf = (args: Step['args']) => Object.entries(args).reduce((all, pair) => all * (weights[pair.join('=')] ?? 1), 1);
+    const shares = { adult: 6, child: 3, elder: 0.7 };
+    const person = random.pickBy(family.truth.people, ({ role }) => shares[role] * taste(role) * factorOf({ who: role }));
     family.step = id;
     const weightOf = (event: string) =>
       (events[event]?.weight ?? 0) * taste(event) * (weights[event] ?? 1) * (weights[topicOf(event)] ?? 1);
@@ -82,8 +84,10 @@ export class Life {
       const [event] = random.pickBy([...untried], ([, weight]) => weight);
       const choices = events[event]?.choices(family, person) ?? [];
       const closes = person.app === 'open' && random.next() < 0.04 * taste('closing') ? { app: 'closes' } : undefined;
-      if (choices.length > 0)
-        return { id, event, args: { who: person.role, ...random.pickBy(choices, ({ weight = 1 }) => weight).args, ...closes } };
+      if (choices.length > 0) {
+        const { args } = random.pickBy(choices, (one) => (one.weight ?? 1) * factorOf(one.args));
+        return { id, event, args: { who: person.role, ...args, ...closes } };
+      }
       untried.delete(event);
     }
     return undefined;

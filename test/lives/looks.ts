@@ -1,10 +1,10 @@
 // After each event, everybody concerned looks at their screens: the patient, the doctors and the privacy officers.
 import type { DoctorGrants, FetchedRow, PatientAccessesOutput } from '../../web/src/api_types.ts';
 import { checkChart, type Entitlement } from './checks.ts';
-import { canUseApp, doctorOf, isSettled } from './events/event.ts';
+import { canDecide, canUseApp, doctorOf, isSettled } from './events/event.ts';
 import type { Family } from './family.ts';
 import type { Secrets } from './secrets.ts';
-import { type Consent, type Doctor, days, type Emergency, type Hospital, type MedicalRecord, type Person } from './truth.ts';
+import { type Consent, type Doctor, days, type Emergency, entryOf, type Hospital, type MedicalRecord, type Person } from './truth.ts';
 import { describe, type Rule, type Violation } from './violation.ts';
 
 export class Looks {
@@ -83,6 +83,7 @@ export class Looks {
       hasKeysOf: emergency?.handedOverBy?.id,
     };
     this.found.push(...checkChart(truth, person, report.summary, entitlement, command));
+    family.exits.noteChart(doctor, person, rights);
     await this.checkWithdrawals(doctor, person, patient, entitlement);
     const own = truth.consents.filter((one) => one.person === person && one.reader === doctor);
     if (own.length > 0 && this.canCompareConsents(person))
@@ -153,7 +154,8 @@ export class Looks {
   private async asPatient(person: Person) {
     const { truth, family } = this;
     const app = family.app(person);
-    await app.try('patient sync', {});
+    const sync = await app.try('patient sync', {});
+    if (sync.isDone && canDecide(truth, person)) await this.noteWhatAppKnows(person);
     const { report, command, text } = await app.try('patient summary', { offline: true });
     // A mistake at another hospital than the admitting one affects only that hospital.
     if (!canUseApp(truth, person)) {
@@ -177,6 +179,21 @@ export class Looks {
     if (this.readsOf(person).length > 0 || truth.emergencies.some((one) => one.person === person))
       this.checkHistory(person, await app.do('patient accesses', {}));
     await this.checkChoices(person);
+  }
+
+  /** From now on, the app has to keep these records' secrets at the other hospitals, and to pass their stops on. */
+  private async noteWhatAppKnows(person: Person) {
+    const { truth, family } = this;
+    const matters = ({ role, fact }: MedicalRecord) => role === 'repeat' || role === 'stop' || (role === 'entry' && fact.isSensitive);
+    const isVisible = (record: MedicalRecord) => family.filed.has(record) && truth.forPatient(record) === 'must';
+    const news = truth.recordsOf(person).filter((one) => !one.isKnownToApp && matters(one) && [one, entryOf(one.fact)].every(isVisible));
+    if (news.length === 0) return;
+    const { records } = await family.app(person).do('patient records', { offline: true });
+    for (const record of news) {
+      record.isKnownToApp = records.some(({ htxm }) => htxm === family.filed.get(record)?.htxm);
+      if (!record.isKnownToApp) this.say('missing', `the app does not list ${describe(record)}`, { reader: 'app', person, record });
+      else if (record.fact.isSensitive) record.fact.secretSince ??= family.step;
+    }
   }
 
   private readsOf(person: Person) {

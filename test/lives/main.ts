@@ -2,8 +2,9 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { playSeed, playSequences, type Setting } from './batch.ts';
+import { type Plan, playSeed, playSequences, type Setting, themes } from './batch.ts';
 import { events, topics } from './events/index.ts';
+import { exits } from './exits.ts';
 import type { Family } from './family.ts';
 import { fixedFaults } from './fixed_faults.ts';
 import { knownFaults } from './known_faults.ts';
@@ -13,15 +14,18 @@ import { changeOf, faultOfSchedule } from './schedule.ts';
 import { shrink } from './shrink.ts';
 import { parseSteps, type Step, textOf } from './steps.ts';
 
-const outageLength = 36;
+/** So many lives that are weighted towards secrets have to come to every exit. */
+const livesForAllExits = 30;
 const usage = `usage: ./dev sim [LIVES] --what lives [OPTIONS]
 Plays the lives of families on real hospitals, and compares what everybody sees with the truth after each event.
   --seed N            the first seed (1); each seed names a batch of ${Network.mostLives} lives, which share a network and its outages
-  --events N          the length of a life (60)
+  --events N          the length of a life (${themes.mixed.length})
   --weight NAME=N     makes an event, or the events of a topic, N times as likely; may be repeated
                       topics: ${Object.keys(topics).join(', ')}; --list shows their events
-  --outages           weights the lives towards emergencies (${outageLength} events). The apps then stay closed for a month, and an emergency with
+  --outages           weights the lives towards emergencies (${themes.outages.length} events). The apps then stay closed for a month, and an emergency with
                       each hospital down in turn has to show the same allergies, medicines and directives as with all four running
+  --secrets           weights the lives towards secrets, their repeats and all ways of sharing (${themes.secrets.length} events), and ends them as --outages
+                      does. From ${livesForAllExits} lives on, the run fails if one of those ways never had a secret to keep
   --resume FILE       keeps the progress in this file, and goes on from there when the same command runs again
   --shrink-minutes N  how long to shorten the first failing life (10); with 0 it is printed whole
   --replay STEPS      plays these steps, as a failure prints them, and shows their commands
@@ -138,6 +142,8 @@ interface Progress {
   met: Record<string, number>;
   failed: string[];
   compared?: Family['compared'];
+  /** For each exit, the number of lives in which it had to keep a secret. */
+  reached?: Record<string, number>;
 }
 
 function readProgress(file: string | undefined, run: string): Progress {
@@ -154,7 +160,7 @@ function readProgress(file: string | undefined, run: string): Progress {
   return progress;
 }
 
-function printSummary({ lives, seconds, events: counts, met, failed, compared }: Progress, setting: Setting) {
+function printSummary({ lives, seconds, events: counts, met, failed, compared, reached }: Progress, setting: Setting) {
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
   const list = (title: string, items: string[]) => items.length > 0 && console.log(`${title}: ${items.join(', ')}`);
   console.log(
@@ -179,6 +185,11 @@ function printSummary({ lives, seconds, events: counts, met, failed, compared }:
   if (compared)
     console.log(
       `${compared.emergencies} emergencies during an outage were compared, with ${compared.facts} facts of the hospital that was down.`,
+    );
+  if (reached)
+    list(
+      'The number of lives in which a repeat or a stop had to be kept back',
+      exits.map((exit) => `${exit} ${reached[exit] ?? 0}`),
     );
   console.log(failed.length > 0 ? `FAILED: ${failed.length} of the lives` : 'No life has failed.');
   for (const line of failed) console.log(`  ${line}`);
@@ -219,6 +230,7 @@ async function main() {
     examples: flag,
     regressions: flag,
     outages: flag,
+    secrets: flag,
     keep: flag,
     list: flag,
     help: flag,
@@ -246,12 +258,14 @@ async function main() {
   if (values.regressions) return playRegressions(setting);
 
   const [count, firstSeed] = [countOf('LIVES', values.lives ?? '12'), countOf('--seed', values.seed ?? '1', 0)];
-  const hasOutages = values.outages ?? false;
-  const length = hasOutages ? countOf('--events', values.events ?? `${outageLength}`, 10) : countOf('--events', values.events ?? '60');
-  const plan = { length, weights: weightsOf(values.weight ?? []), hasOutages };
+  if (values.outages && values.secrets) throw new UsageError('--outages and --secrets exclude each other. Give one of them.');
+  const theme = values.outages ? 'outages' : values.secrets ? 'secrets' : 'mixed';
+  const hasOutages = theme !== 'mixed';
+  const length = countOf('--events', values.events ?? `${themes[theme].length}`, hasOutages ? 10 : 1);
+  const plan: Plan = { length, weights: weightsOf(values.weight ?? []), theme };
   const minutes = numberOf('--shrink-minutes', values['shrink-minutes'] ?? '10');
   const again = [...(values.program ? [` --program ${values.program}`] : []), ...unlisted.map((id) => ` --unlist ${id}`)].join('');
-  const run = `--events ${length}${hasOutages ? ' --outages' : ''}${(values.weight ?? []).map((weight) => ` --weight ${weight}`).join('')}${again}`;
+  const run = `--events ${length}${hasOutages ? ` --${theme}` : ''}${(values.weight ?? []).map((weight) => ` --weight ${weight}`).join('')}${again}`;
   const progress = readProgress(values.resume, `--seed ${firstSeed} ${run}`);
   while (progress.lives < count) {
     const [seed, began] = [firstSeed + Math.ceil(progress.lives / Network.mostLives), performance.now()];
@@ -263,6 +277,11 @@ async function main() {
     for (const { compared } of hasOutages ? lives.map(({ family }) => family) : []) {
       const { emergencies = 0, facts = 0 } = progress.compared ?? {};
       progress.compared = { emergencies: emergencies + compared.emergencies, facts: facts + compared.facts };
+    }
+    if (theme === 'secrets') {
+      progress.reached ??= {};
+      for (const exit of lives.flatMap(({ family }) => [...family.exits.reached]))
+        progress.reached[exit] = (progress.reached[exit] ?? 0) + 1;
     }
     console.log(`Seed ${seed}: ${progress.lives} of ${count} lives played, after ${Math.round(progress.seconds)} s.`);
     for (const life of lives.filter(({ failures }) => failures.length > 0)) {
@@ -280,7 +299,12 @@ async function main() {
     }
   }
   printSummary(progress, setting);
-  if (hasOutages && !progress.compared?.facts) {
+  const untried = theme === 'secrets' && count >= livesForAllExits ? exits.filter((exit) => !progress.reached?.[exit]) : [];
+  if (untried.length > 0) {
+    console.log(`FAILED: these lives show nothing about ${untried.join(', ')}. Play more or longer ones.`);
+    return false;
+  }
+  if (theme === 'outages' && !progress.compared?.facts) {
     console.log('FAILED: no hospital that was down had an urgent fact, so these lives show nothing. Play more or longer ones.');
     return false;
   }

@@ -41,6 +41,11 @@ const changes: Record<string, Change> = {
         record.erasure = undefined;
         record.fact.isDoubtful = true;
       }
+      // A hospital that may have lost what it was told holds new records back until the app tells it again.
+      for (const { person, answers } of truth.consents) {
+        const answer = answers.get(at as Hospital);
+        if (answer?.newRecords === 'must' && person.app !== 'open') answer.newRecords = 'may';
+      }
     },
   },
 };
@@ -84,4 +89,10 @@ export function scheduleWithOutages(seed: number, length: number): Step[] {
     { id: month, event: 'days', args: { count: 32 } },
     { id: length, event: 'outages', args: {} },
   ];
+}
+
+/** The last events happen with the apps closed. Each hospital is then down in turn, so that every excerpt is read. */
+export function scheduleWithSecrets(seed: number, length: number): Step[] {
+  const closing = Math.floor(0.88 * length);
+  return [...scheduleOf(seed, closing - 1), { id: closing, event: 'closeApps', args: {} }, { id: length, event: 'outages', args: {} }];
 }

@@ -41,6 +41,10 @@ function contentOf({ record, began, time }: Message, patient: object) {
   const isWrong = role === 'withdrawal';
   // A system that numbers its resources briefly sends little else that tells them apart.
   const recordedDate = record.author === 'post' ? undefined : since;
+  if (record.isLetter) {
+    const attachment = { contentType: 'text/plain', data: btoa(`We also talked about ${fact.name}. The plan is ${word}.`) };
+    return { resourceType: 'DocumentReference', subject: patient, status: 'current', date: since, content: [{ attachment }] };
+  }
   switch (fact.kind) {
     case 'allergy': {
       const verificationStatus = coded('allergyintolerance-verification', isWrong ? 'entered-in-error' : 'confirmed');

@@ -67,6 +67,10 @@ export interface Fact {
   records: [MedicalRecord, ...MedicalRecord[]];
   isSensitive: boolean;
   isHidden: boolean;
+  /** The step since which the patient's app has known that the fact is sensitive or hidden. */
+  secretSince?: number;
+  /** The hospitals that the patient has told to keep the fact out of emergencies, when they hid it. */
+  toldHospitals?: Hospital[];
   /** The patient gets the fact only on this day, unless a doctor releases it. */
   heldUntil?: number;
   /** Something has happened to the fact about whose effect nothing is promised. */
@@ -87,6 +91,10 @@ export interface MedicalRecord {
   /** The hospital could know that it lacks this dropped record, so its charts may not be called up to date. */
   isOwed?: boolean;
   isUnderTemporaryNumber?: boolean;
+  /** This repeat is a letter, whose text mentions the fact. */
+  isLetter?: boolean;
+  /** The patient's app has run with this record, and could reach all of their hospitals. */
+  isKnownToApp?: boolean;
   isConfidential: boolean;
   erasure?: { day: number; isApproved: boolean; byClerk: boolean };
 }
@@ -103,6 +111,10 @@ export interface Consent {
   /** The hospitals that the patient had added, and those of them whose records were under earlier keys. */
   hospitals: Set<Hospital>;
   unmoved: Set<Hospital>;
+  /** The hospitals whose new records the patient wants to share, unless a secret is in the way. */
+  followed: Set<Hospital>;
+  /** What the patient has decided, at which step, about the new records of a hospital that could repeat another one's secret. */
+  answers: Map<Hospital, { id: number; newRecords: Verdict }>;
   ticked: Set<MedicalRecord>;
   unticked: Set<MedicalRecord>;
   withheld: Set<Fact>;
@@ -137,11 +149,29 @@ const isDocument = (fact: Fact) => fact.kind === 'note' || fact.kind === 'upload
 
 /** An emergency has to show these kinds rightly even while their hospital is down. An order may be a directive in other words. */
 export const isUrgent = ({ kind }: Fact) => ['allergy', 'medicine', 'directive', 'order'].includes(kind);
+export const isSecret = (fact: Fact) => fact.isSensitive || fact.isHidden;
+/** Later records name a medicine or a diagnosis again, at any hospital. */
+export const canRecur = ({ kind }: Fact) => kind === 'medicine' || kind === 'problem';
 export const entryOf = (fact: Fact) => fact.records[0];
 export const storedOf = (fact: Fact) => fact.records.filter((record) => record.state === 'stored');
 export const isVersion = (record: MedicalRecord) => record.role === 'entry' || record.role === 'correction';
 export const endOf = (fact: Fact) => storedOf(fact).find((record) => record.role === 'stop' || record.role === 'withdrawal');
 export const newestVersionOf = (fact: Fact) => storedOf(fact).findLast(isVersion) ?? entryOf(fact);
+/** The app need not offer a record that is withdrawn, or an order of an unknown kind. */
+export const isWorthSharing = ({ fact }: MedicalRecord) => endOf(fact)?.role !== 'withdrawal' && fact.kind !== 'order';
+
+/**
+ * A hospital can keep a repeat or a stop from a consent only if it has a withheld record of that fact, or the app could act before the
+ * first one came. The app acts only on a secret, and only while it runs. That remains a limit.
+ */
+function escapesConsent(consent: Consent, { fact, hospital }: MedicalRecord) {
+  const first = fact.records.find((record) => record.hospital === hospital) ?? entryOf(fact);
+  return consent.follows && first !== entryOf(fact) && first.id > consent.id && first.id <= (fact.secretSince ?? Infinity);
+}
+
+/** Nothing is told by default, so another hospital shows its repeat or stop of a hidden fact until the app has run. */
+const escapesHiding = ({ fact, hospital, isKnownToApp }: MedicalRecord) =>
+  hospital !== entryOf(fact).hospital && !isKnownToApp && !fact.toldHospitals?.includes(hospital);
 
 export class Truth {
   day = 0;
@@ -225,6 +255,8 @@ export class Truth {
       isEnded: false,
       hospitals: new Set(links),
       unmoved: new Set(links.filter((hospital) => person.links.get(hospital)?.waitsForVisit)),
+      followed: new Set(),
+      answers: new Map(),
       ticked: new Set(),
       unticked: new Set(),
       withheld: new Set(),
@@ -234,12 +266,53 @@ export class Truth {
     for (const fact of this.factsOf(person)) {
       const stored = storedOf(fact);
       const isPartlyUnseen = stored.some((record) => this.forPatient(record) !== 'must' || person.links.get(record.hospital)?.isHidden);
-      if (entryOf(fact).author === terms.reader) consent.undecided.add(fact);
-      else if (fact.isSensitive || fact.isHidden) consent.withheld.add(fact);
+      // A name stays hidden only until the patient has ticked a record that has it.
+      const wasTicked = earlier.some((one) => stored.some((record) => one.ticked.has(record)));
+      if (entryOf(fact).author === terms.reader || (isSecret(fact) && wasTicked)) consent.undecided.add(fact);
+      else if (isSecret(fact)) consent.withheld.add(fact);
       else if (isPartlyUnseen || earlier.some((one) => one.withheld.has(fact))) consent.undecided.add(fact);
-      else for (const record of stored) (terms.topics === 'all' || !isDocument(fact) ? consent.ticked : consent.unticked).add(record);
+      else if (terms.topics === 'all') for (const record of stored) consent.ticked.add(record);
+      else for (const record of stored) if (!record.isLetter) (isDocument(fact) ? consent.unticked : consent.ticked).add(record);
     }
     return consent;
+  }
+
+  /** Completes a consent whose records are chosen. It follows at each hospital, except where the patient has left out everything. */
+  complete(consent: Consent, tellsHospitals: boolean) {
+    const { id, person } = consent;
+    const leftOut = [...consent.withheld, ...consent.undecided].flatMap((fact) => fact.records);
+    for (const [hospital, link] of consent.follows ? person.links : []) {
+      const isThere = (record: MedicalRecord) => record.hospital === hospital;
+      const isWanted = [...consent.ticked].filter(isWorthSharing).some(isThere) || !leftOut.some(isThere);
+      if (!isWanted || link.isHidden || link.waitsForVisit) continue;
+      consent.followed.add(hospital);
+      if (this.hasSecretBeside(person, hospital, id)) consent.answers.set(hospital, { id, newRecords: 'may' });
+    }
+    this.answer(consent, id, tellsHospitals);
+  }
+
+  /** The app has to ask about these hospitals: the consent withholds a secret that they could repeat, and of which they know nothing. */
+  concernedHospitals(consent: Consent) {
+    const isKept = (record: MedicalRecord) =>
+      this.forPatient(record) === 'must' && isWorthSharing(record) && this.chosen(consent, record) === 'never';
+    const secrets = this.factsOf(consent.person).filter(
+      (fact) => canRecur(fact) && fact.secretSince !== undefined && fact.records.every(isKept),
+    );
+    return [...consent.followed].filter(
+      (at) => !consent.person.links.get(at)?.isHidden && secrets.some((fact) => fact.records.every(({ hospital }) => hospital !== at)),
+    );
+  }
+
+  /** The patient either tells those hospitals what to look for, or shares no new records from them. */
+  answer(consent: Consent, id: number, tellsHospitals: boolean) {
+    for (const hospital of this.concernedHospitals(consent))
+      consent.answers.set(hospital, { id, newRecords: tellsHospitals ? 'must' : 'never' });
+  }
+
+  /** Whether another hospital had anything sensitive before this step. A parent's app knows nothing of a confidential record. */
+  private hasSecretBeside(person: Person, at: Hospital, step: number) {
+    const isSensitive = (record: MedicalRecord) => isSecret(record.fact) || person.links.get(record.hospital)?.isHidden;
+    return this.recordsOf(person).some((one) => one.hospital !== at && one.id < step && !one.isConfidential && isSensitive(one));
   }
 
   /** The hospitals that store what a doctor writes in an emergency. The patient need not have added the doctor's own. */
@@ -282,30 +355,41 @@ export class Truth {
     const { fact, hospital } = record;
     if (consent.ticked.has(record)) return 'must';
     // Whatever names a withheld fact is withheld with it, at every hospital.
-    if (consent.withheld.has(fact)) return 'never';
+    if (consent.withheld.has(fact)) return escapesConsent(consent, record) ? 'may' : 'never';
     // Records that move to new keys are history, which waits for the patient.
     if (record.id < consent.id && consent.unmoved.has(hospital)) return 'never';
     if (consent.undecided.has(fact)) return 'may';
     // A request for the summary leaves documents out, while a copy may list them. A record that had not arrived yet may count as new.
     if (record.id < consent.id) return consent.unticked.has(record) && consent.reader !== 'outsider' ? 'never' : 'may';
     if (consent.reader === 'outsider') return 'never';
-    const isProtected = fact.isSensitive || fact.isHidden || fact.kind === 'upload';
+    const isProtected = isSecret(fact) || fact.kind === 'upload';
+    const flow = this.despiteSecrets(consent, record);
     const isShared = fact.records.some((one) => consent.ticked.has(one));
     if (record.role === 'correction' || record.role === 'withdrawal') {
       const verdict = this.chosen(consent, entryOf(fact));
-      return isProtected || fact.person.links.get(hospital)?.isHidden ? atMostMay(verdict) : verdict;
+      return isProtected || fact.person.links.get(hospital)?.isHidden || flow !== 'must' ? atMostMay(verdict) : verdict;
     }
     // A system's stop can be a new version of its own entry, which goes wherever the entry has gone.
     const mayBeVersion = record.role === 'stop' && typeof record.author === 'string' && isShared;
     if (!consent.follows) return mayBeVersion ? 'may' : 'never';
     // A record that is hidden after its arrival may have reached the reader already. What the reader wrote is no secret from them.
-    if (isProtected)
-      return isShared || !(fact.isSensitive || fact.kind === 'upload') || entryOf(fact).author === consent.reader ? 'may' : 'never';
-    // A patient who withholds something decides for each hospital whether it shares new records. Imported history waits for the patient.
-    const isFollowed = consent.hospitals.has(hospital) && !consent.unmoved.has(hospital) && !fact.person.links.get(hospital)?.isHidden;
-    const isPlain = consent.withheld.size === 0 && consent.undecided.size === 0 && record.author !== 'import';
-    if (!isFollowed || !isPlain) return 'may';
-    return record.role === 'entry' || this.chosen(consent, entryOf(fact)) === 'must' ? 'must' : 'may';
+    if (isProtected) {
+      const wasOpen = isShared || !(fact.isSensitive || fact.kind === 'upload') || entryOf(fact).author === consent.reader;
+      return wasOpen || escapesConsent(consent, record) ? 'may' : 'never';
+    }
+    // A new allergy or a stop may pass for safety.
+    if (flow === 'never') return fact.kind === 'allergy' || record.role === 'stop' ? 'may' : 'never';
+    // Imported history waits for the patient.
+    const isFollowed = consent.followed.has(hospital) && !fact.person.links.get(hospital)?.isHidden;
+    if (!isFollowed || record.author === 'import') return 'may';
+    return record.role === 'entry' || this.chosen(consent, entryOf(fact)) === 'must' ? flow : 'may';
+  }
+
+  /** Whether another hospital's secret keeps a new, ordinary record back. A patient who withholds nothing sensitive sees no change. */
+  private despiteSecrets(consent: Consent, { id, hospital }: MedicalRecord): Verdict {
+    const answer = consent.answers.get(hospital);
+    if (answer && answer.id < id) return answer.newRecords;
+    return consent.follows && (consent.undecided.size > 0 || this.hasSecretBeside(consent.person, hospital, id)) ? 'may' : 'must';
   }
 
   /** In an emergency, only what the patient has hidden from emergencies is withheld. A label alone hides nothing. */
@@ -313,8 +397,10 @@ export class Truth {
     const { fact } = record;
     const { person } = fact;
     const isHiddenAt = (hospital: Hospital) => person.links.get(hospital)?.isHidden;
-    if (!this.isOpen(emergency) || this.isErased(record) || fact.isHidden || this.hasLeft(person, record.hospital)) return 'never';
-    if (isHiddenAt(record.hospital) || isHiddenAt(entryOf(fact).hospital)) return 'never';
+    if (!this.isOpen(emergency) || this.isErased(record) || this.hasLeft(person, record.hospital) || isHiddenAt(record.hospital))
+      return 'never';
+    // What is hidden takes its repeats and its stop with it.
+    if (fact.isHidden || isHiddenAt(entryOf(fact).hospital)) return this.ifStored(record, escapesHiding(record) ? 'may' : 'never');
     // A doctor's own hospital endorses each read.
     const isInReach = !person.links.get(record.hospital)?.waitsForVisit && !emergency.isDoubtful && this.down !== emergency.doctor.hospital;
     return this.ifStored(record, isInReach ? 'must' : 'may');
@@ -350,15 +436,18 @@ export class Truth {
 
   /**
    * Whether a reader has to learn that a fact has ended, even without getting the record that ends it. Nobody may rely on a medicine
-   * because its stop came later than the consent, was held back or was erased.
+   * because its stop came later than the consent, was held back or was erased. A hospital that is hidden or that came after the consent
+   * does not answer the reader, so its stop needs the app.
    */
   mustLearnOf(right: Consent | Emergency, end: MedicalRecord) {
     const { person } = right;
     const link = person.links.get(end.hospital);
-    const isOutOfReach = link?.waitsForVisit || link?.leftOn !== undefined || link?.isDeathRecorded || link?.isHidden;
+    const isOutOfReach = link?.waitsForVisit || link?.leftOn !== undefined || link?.isDeathRecorded;
+    const isPassedOn = end.role === 'stop' && end.isKnownToApp === true;
     if (isOutOfReach || end.isConfidential || end.fact.isDoubtful || person.mistakenCarerAt) return false;
+    if (link?.isHidden && !isPassedOn) return false;
     if (!('reader' in right)) return !right.isDoubtful && this.down !== right.doctor.hospital && !end.fact.isHidden;
-    return right.hospitals.has(end.hospital) && !right.unmoved.has(end.hospital);
+    return isPassedOn || (right.hospitals.has(end.hospital) && !right.unmoved.has(end.hospital));
   }
 
   /** What was refused or still waits reaches nobody. Care that a hospital owes counts once the patient has added that hospital. */

@@ -7,7 +7,7 @@ import { Daemon } from '../../../tools/devnet/process.mjs';
 import { Refused } from '../actor.ts';
 import { checkCopy } from '../checks.ts';
 import type { Family } from '../family.ts';
-import { type Consent, type Doctor, endOf, type Fact, type Person, storedOf } from '../truth.ts';
+import { type Consent, type Doctor, endOf, type Fact, isSecret, isWorthSharing, type Person, storedOf } from '../truth.ts';
 import {
   canDecide,
   checkIn,
@@ -22,9 +22,14 @@ import {
   when,
 } from './event.ts';
 
+type Terms = Parameters<Family['truth']['propose']>[2];
+
+/** The two answers about the hospitals that could repeat a secret. The first is the default. */
+const answers = ['unshared', 'told'] as const;
+
 /** The patient accepts the app's proposal, unticks all records of one fact, or ticks those of one that the app has left out. */
 interface Selection {
-  args: { without?: number; add?: number };
+  args: { without?: number; add?: number; others?: (typeof answers)[number] };
   weight: number;
   options(): Promise<{ without?: string; add?: string; 'without-updates'?: boolean }>;
   apply(consent: Consent): void;
@@ -42,10 +47,10 @@ function untick(consent: Consent, fact: Fact) {
 
 const isWhole = (fact: Fact) => storedOf(fact).every(({ role }) => role !== 'correction' && role !== 'withdrawal');
 
-function selections(family: Family, person: Person): Selection[] {
+function ticks(family: Family, person: Person): Selection[] {
   const facts = visibleFacts(family.truth, person).filter(isWhole);
   const changes = facts.map((fact): Selection => {
-    const isLeftOut = fact.isSensitive || fact.isHidden || fact.kind === 'note' || fact.kind === 'upload';
+    const isLeftOut = isSecret(fact) || fact.kind === 'note' || fact.kind === 'upload';
     const key = isLeftOut ? 'add' : 'without';
     return {
       args: { [key]: fact.id },
@@ -57,15 +62,26 @@ function selections(family: Family, person: Person): Selection[] {
   return [{ args: {}, weight: 1.5, options: async () => ({ 'without-updates': true }), apply: () => {} }, ...changes];
 }
 
-/** A consent needs a record to share, or a hospital to follow at which nothing is left out. */
-function hasContent(family: Family, person: Person, terms: Parameters<Family['truth']['propose']>[2], selection: Selection) {
+function draft(family: Family, person: Person, terms: Terms, selection: Selection) {
   const consent = family.truth.propose(family.step, person, terms);
   selection.apply(consent);
-  const leftOut = [...consent.withheld, ...consent.undecided].flatMap((fact) => fact.records.map(({ hospital }) => hospital));
-  const canFollow = [...person.links].some(([hospital, link]) => !link.isHidden && !link.waitsForVisit && !leftOut.includes(hospital));
-  return (
-    (terms.follows && canFollow) || [...consent.ticked].some(({ fact }) => endOf(fact)?.role !== 'withdrawal' && fact.kind !== 'order')
-  );
+  family.truth.complete(consent, selection.args.others === 'told');
+  return consent;
+}
+
+/** A consent needs a record to share, or a hospital at which it is sure to follow. */
+const hasContent = ({ ticked, followed, answers: given }: Consent) =>
+  [...ticked].some(isWorthSharing) || [...followed].some((hospital) => (given.get(hospital)?.newRecords ?? 'must') === 'must');
+
+/** The ways in which the patient can agree to these terms, with both answers if the app has to ask about other hospitals. */
+function selections(family: Family, person: Person, terms: Terms): Selection[] {
+  const withAnswers = (one: Selection) =>
+    family.truth.concernedHospitals(draft(family, person, terms, one)).length > 0
+      ? answers.map((others) => ({ ...one, args: { ...one.args, others }, weight: one.weight / 2 }))
+      : [one];
+  return ticks(family, person)
+    .flatMap(withAnswers)
+    .filter((selection) => hasContent(draft(family, person, terms, selection)));
 }
 
 const canShare = (family: Family, person: Person) =>
@@ -75,6 +91,11 @@ const canShare = (family: Family, person: Person) =>
 
 const consentsInForce = (family: Family, person: Person) =>
   family.truth.consents.filter((one) => one.person === person && one.reader !== 'outsider' && family.truth.isInForce(one));
+
+const consentsToChange = (family: Family, person: Person) =>
+  consentsInForce(family, person).filter(
+    ({ reader }) => canShare(family, person) && (typeof reader !== 'object' || doctorsAtWork(family.truth).includes(reader)),
+  );
 
 async function ask(family: Family, doctor: Doctor, person: Person, topics: Consent['topics'], days: number) {
   const input = { ...checkIn(family, person), purpose: 'treatment', topics: [topics], hours: 24 * days, uses: 100 };
@@ -89,10 +110,10 @@ async function ask(family: Family, doctor: Doctor, person: Person, topics: Conse
 }
 
 /** The doctor retrieves what a consent for existing records has chosen, which spends one of its uses. */
-async function retrieve(family: Family, consent: Consent, grants: { grant: string }[]) {
+async function retrieve(family: Family, consent: Consent, all: { grant: string; records: string[] }[]) {
   const doctor = consent.reader;
   if (consent.follows || typeof doctor !== 'object' || !doctorsAtWork(family.truth).includes(doctor)) return;
-  const agent = family.agent(doctor);
+  const [agent, grants] = [family.agent(doctor), all.filter(({ records }) => records.length > 0)];
   const hasAll = (known: { grants: { grant: string }[] }) => grants.every(({ grant }) => known.grants.some((one) => one.grant === grant));
   const known = await eventually('the grants reach the doctor', () => agent.do('doctor grants', {}), { holds: hasAll, patience: 30_000 });
   for (const { grant } of known.grants.filter((one) => one.chosen > 0 && grants.some((given) => given.grant === one.grant))) {
@@ -102,12 +123,34 @@ async function retrieve(family: Family, consent: Consent, grants: { grant: strin
   }
 }
 
-function give(family: Family, person: Person, terms: Parameters<Family['truth']['propose']>[2], selection: Selection, id: string) {
-  const consent = family.truth.propose(family.step, person, terms);
-  selection.apply(consent);
+function give(family: Family, person: Person, terms: Terms, selection: Selection, id: string) {
+  const consent = draft(family, person, terms, selection);
   family.truth.consents.push(consent);
   family.ids.set(consent, id);
   return consent;
+}
+
+async function grant(family: Family, person: Person, terms: Terms, selection: Selection, to: object) {
+  const tellsHospitals = selection.args.others === 'told';
+  const input = { ...to, follow: terms.follows, 'tell-hospitals': tellsHospitals, ...(await selection.options()) };
+  const given = await family.app(person).do('patient grant', input);
+  await retrieve(family, give(family, person, terms, selection, given.grant), given.grants);
+}
+
+/** A secret has come after the consent, so the app has to ask about the other hospitals. */
+async function answerOffer(family: Family, consent: Consent, tellsHospitals: boolean) {
+  const { id, person, reader } = consent;
+  const [app, name] = [family.app(person), typeof reader === 'object' ? family.accountOf(reader) : reader];
+  const { offers } = await app.do('patient offers', {});
+  const asked = offers.find(({ kind, team, doctor }) => kind === 'other_hospitals' && (team ?? doctor) === name);
+  if (!asked) {
+    const what = `the app does not ask about the other hospitals of the consent of step ${id}`;
+    family.violations.push({ rule: 'not done', what, person, consent, command: family.commands.at(-1) });
+    return;
+  }
+  if (tellsHospitals) await app.do('patient extend', { grant: asked.grant, 'tell-hospitals': true });
+  else await app.do('patient decline-offer', { offer: asked.offer });
+  family.truth.answer(consent, family.step, tellsHospitals);
 }
 
 /** Opens a SMART Health Link as any viewer does: it asks for the manifest, and decrypts the files. */
@@ -136,11 +179,10 @@ function handOver(
   play: (selection: Selection, give: (id: string) => Consent) => Promise<void>,
 ) {
   const terms = { reader: 'outsider', follows: false, topics: 'summary', until: family.truth.day + days } as const;
-  const possible = selections(family, person).filter(
-    (selection) => canShare(family, person) && hasContent(family, person, terms, selection),
-  );
-  return possible.map((selection) =>
-    choice(selection.args, () => play(selection, (id) => give(family, person, terms, selection, id)), selection.weight),
+  return when(canShare(family, person), () =>
+    selections(family, person, terms).map((selection) =>
+      choice(selection.args, () => play(selection, (id) => give(family, person, terms, selection, id)), selection.weight),
+    ),
   );
 }
 
@@ -172,6 +214,7 @@ async function readOverFhir(family: Family, doctor: Doctor, person: Person) {
   } finally {
     await service.stop();
   }
+  family.exits.noteFhir(doctor, person);
   const { tokens } = await agent.do('doctor token-list', {});
   for (const { id } of tokens) await agent.do('doctor token-revoke', { token: id });
 }
@@ -190,21 +233,16 @@ export const consentEvents: Events = {
       return doctors.flatMap((doctor) =>
         kinds.flatMap((kind) => {
           const terms = { reader: doctor, follows: kind.follows === 'yes', topics: kind.topics, until: truth.day + kind.days };
-          return selections(family, person)
-            .filter((selection) => hasContent(family, person, terms, selection))
-            .map((selection) =>
-              choice(
-                { to: doctor.login, ...kind, ...selection.args },
-                async () => {
-                  const question = await ask(family, doctor, person, kind.topics, kind.days);
-                  const given = await family
-                    .app(person)
-                    .do('patient grant', { question, follow: terms.follows, ...(await selection.options()) });
-                  await retrieve(family, give(family, person, terms, selection, given.grant), given.grants);
-                },
-                selection.weight * (kind.days === 80 ? 3 : 1),
-              ),
-            );
+          return selections(family, person, terms).map((selection) =>
+            choice(
+              { to: doctor.login, ...kind, ...selection.args },
+              async () => {
+                const question = await ask(family, doctor, person, kind.topics, kind.days);
+                await grant(family, person, terms, selection, { question });
+              },
+              selection.weight * (kind.days === 80 ? 3 : 1),
+            ),
+          );
         }),
       );
     },
@@ -219,20 +257,22 @@ export const consentEvents: Events = {
         )
         .map((team) => ({ team, terms: { reader: team, follows: true, topics: 'summary', until: family.truth.day + 20 } as const }))
         .flatMap(({ team, terms }) =>
-          selections(family, person)
-            .filter((selection) => hasContent(family, person, terms, selection))
-            .map((selection) =>
-              choice(
-                { to: team, ...selection.args },
-                async () => {
-                  const given = await family
-                    .app(person)
-                    .do('patient grant', { team, purpose: 'treatment', follow: true, days: 20, ...(await selection.options()) });
-                  give(family, person, terms, selection, given.grant);
-                },
-                selection.weight,
-              ),
+          selections(family, person, terms).map((selection) =>
+            choice(
+              { to: team, ...selection.args },
+              () => grant(family, person, terms, selection, { team, purpose: 'treatment', days: 20 }),
+              selection.weight,
             ),
+          ),
+        ),
+  },
+  answerAboutHospitals: {
+    weight: 8,
+    choices: (family, person) =>
+      consentsToChange(family, person)
+        .filter((consent) => consent.answers.size === 0 && family.truth.concernedHospitals(consent).length > 0)
+        .flatMap((consent) =>
+          answers.map((others) => choice({ consent: consent.id, others }, () => answerOffer(family, consent, others === 'told'))),
         ),
   },
   decline: {
@@ -279,30 +319,29 @@ export const consentEvents: Events = {
   extend: {
     weight: 1,
     choices: (family, person) =>
-      consentsInForce(family, person)
-        .filter(({ reader }) => canShare(family, person) && (typeof reader !== 'object' || doctorsAtWork(family.truth).includes(reader)))
-        .flatMap((consent) =>
-          visibleFacts(family.truth, person)
-            .filter((fact) => isWhole(fact) && storedOf(fact).every((record) => family.truth.underConsent(consent, record) === 'never'))
-            .map((fact) =>
-              choice({ consent: consent.id, fact: fact.id }, async () => {
-                const { grants } = await family
-                  .app(person)
-                  .do('patient extend', { grant: family.ids.get(consent), records: await numbersOf(family, fact) });
-                tick(consent, fact);
-                await retrieve(family, consent, grants);
-              }),
-            ),
-        ),
+      consentsToChange(family, person).flatMap((consent) =>
+        visibleFacts(family.truth, person)
+          .filter((fact) => isWhole(fact) && storedOf(fact).every((record) => family.truth.underConsent(consent, record) === 'never'))
+          .map((fact) =>
+            choice({ consent: consent.id, fact: fact.id }, async () => {
+              const { grants } = await family
+                .app(person)
+                .do('patient extend', { grant: family.ids.get(consent), records: await numbersOf(family, fact) });
+              tick(consent, fact);
+              await retrieve(family, consent, grants);
+            }),
+          ),
+      ),
   },
-  // The patient marks the news as seen and declines all offers, which changes nothing for any reader.
+  // The patient marks the news as seen and declines an offer to share more, which changes nothing for any reader.
   tidyUp: {
     weight: 0.5,
     choices: (family, person) =>
       when(canDecide(family.truth, person), () => [
         choice({}, async () => {
           const app = family.app(person);
-          for (const { offer } of (await app.do('patient offers', {})).offers.slice(0, 1)) await app.do('patient decline-offer', { offer });
+          const { offer } = (await app.do('patient offers', {})).offers.find(({ kind }) => kind !== 'other_hospitals') ?? {};
+          if (offer) await app.do('patient decline-offer', { offer });
           const { records } = await app.do('patient records', { new: true });
           if (records.length > 0) await app.do('patient seen', { records: records.map(({ hospital, place }) => `${hospital}:${place}`) });
         }),
@@ -318,6 +357,7 @@ export const consentEvents: Events = {
           .try('patient summary', { proposed: true, 'inline-ips': true, ...(await selection.options()) });
         if (!answer.isDone) throw new Refused(answer);
         const consent = given('');
+        family.exits.noteCopy('summaries', consent);
         family.violations.push(...checkCopy(family.truth, consent, answer.report?.inline_ips ?? '', answer.command));
       }),
   },
@@ -330,6 +370,7 @@ export const consentEvents: Events = {
         family.links.set(consent, made);
         const answer = await openLink(family, consent);
         if (!answer.isDone) throw new Refused(answer);
+        family.exits.noteCopy('links', consent);
         family.violations.push(...checkCopy(family.truth, consent, answer.text, answer.command));
       }),
   },

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { eventually } from '../../../tools/devnet/patience.mjs';
 import { type Answer, Refused } from '../actor.ts';
 import type { Family } from '../family.ts';
-import { type Doctor, days, type Emergency, endOf, type Person, storedOf } from '../truth.ts';
+import { canRecur, type Doctor, days, type Emergency, endOf, entryOf, type Fact, type Person, storedOf } from '../truth.ts';
 import {
   canDecide,
   canUseApp,
@@ -100,6 +100,34 @@ async function unlockByScan(family: Family, doctor: Doctor, person: Person) {
 
 const emergenciesOf = (family: Family, person: Person) => family.truth.emergencies.filter((one) => one.person === person);
 export const canPrepare = (family: Family, person: Person) => canDecide(family.truth, person) && isSettled(person);
+
+/** Returns the number of a fact's first record, once the app has all of its records. */
+async function firstNumberOf(family: Family, fact: Fact) {
+  await numbersInApp(family, fact.person, storedOf(fact));
+  const [first] = await numbersInApp(family, fact.person, [entryOf(fact)]);
+  return first;
+}
+
+/** The patient hides only the first record of a fact, and relies on the app for all others. */
+async function hide(family: Family, fact: Fact, tellsHospitals: boolean) {
+  const { person } = fact;
+  await family
+    .app(person)
+    .do('patient exclude', { record: await firstNumberOf(family, fact), yes: true, 'tell-hospitals': tellsHospitals });
+  fact.isHidden = true;
+  fact.secretSince ??= family.step;
+  if (tellsHospitals) fact.toldHospitals = [...person.links.keys()].filter((at) => hasMoved(person, at));
+  for (const record of storedOf(fact)) record.isKnownToApp = true;
+  // A record that is hidden after its arrival may have reached a reader already.
+  for (const consent of family.truth.consents) if (!consent.ticked.has(entryOf(fact))) consent.undecided.add(fact);
+}
+
+async function showAgain(family: Family, fact: Fact) {
+  await family.app(fact.person).do('patient include', { record: await firstNumberOf(family, fact) });
+  Object.assign(fact, { isHidden: false, toldHospitals: undefined }, !fact.isSensitive && { secretSince: undefined });
+  // A consent does not take up a record that was held back while it was hidden.
+  for (const consent of family.truth.consents) consent.undecided.add(fact);
+}
 
 export const emergencyEvents: Events = {
   firstCard: {
@@ -315,23 +343,14 @@ export const emergencyEvents: Events = {
       visibleFacts(family.truth, person)
         .filter((fact) => canPrepare(family, person) && endOf(fact)?.role !== 'withdrawal')
         .filter((fact) => storedOf(fact).every(({ hospital }) => !person.links.get(hospital)?.isHidden))
-        .map((fact) =>
-          choice(
-            { fact: fact.id },
-            async () => {
-              const app = family.app(person);
-              for (const { number: record, status, excluded } of await numbersInApp(family, person, storedOf(fact))) {
-                if (status !== 'current' || excluded !== fact.isHidden) continue;
-                await (fact.isHidden ? app.do('patient include', { record }) : app.do('patient exclude', { record, yes: true }));
-              }
-              fact.isHidden = !fact.isHidden;
-              // A consent does not take up a record that was held back while it was hidden.
-              for (const consent of family.truth.consents)
-                if (!consent.ticked.has(fact.records[0]) || !fact.isHidden) consent.undecided.add(fact);
-            },
-            fact.isHidden ? 0.3 : fact.kind === 'medicine' ? 3 : 1,
-          ),
-        ),
+        .flatMap((fact) => {
+          if (fact.isHidden) return [choice({ fact: fact.id }, () => showAgain(family, fact), 0.3)];
+          const weight = canRecur(fact) ? 3 : 1;
+          const hideAnd = (others: string) => choice({ fact: fact.id, others }, () => hide(family, fact, others === 'told'), weight / 2);
+          return canRecur(fact) && person.links.size > 1
+            ? ['untold', 'told'].map(hideAnd)
+            : [choice({ fact: fact.id }, () => hide(family, fact, false), weight)];
+        }),
   },
   hideHospital: {
     weight: 0.3,

@@ -56,11 +56,11 @@ export async function numbersInApp(family: Family, person: Person, records: Medi
     async () => (await family.app(person).do('patient records', {})).records.filter(({ htxm }) => wanted.includes(htxm)),
     { holds: (found) => found.length >= wanted.length, patience: 30_000 },
   );
-  return rows.map(({ hospital, place, status, excluded }) => ({ number: `${hospital}:${place}`, status, excluded }));
+  return rows.map(({ hospital, place }) => `${hospital}:${place}`);
 }
 
 export async function numbersOf(family: Family, fact: Fact) {
-  return (await numbersInApp(family, fact.person, storedOf(fact))).map(({ number }) => number).join(',');
+  return (await numbersInApp(family, fact.person, storedOf(fact))).join(',');
 }
 
 /** The patient shows the doctor their check-in code. */

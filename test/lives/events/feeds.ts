@@ -2,7 +2,18 @@
 import { Refused } from '../actor.ts';
 import type { Family } from '../family.ts';
 import { type Acknowledgement, exportAndImport, type Message, send, sendMerge } from '../senders.ts';
-import { endOf, entryOf, type Fact, type Hospital, hospitals, type MedicalRecord, newestVersionOf, type Person } from '../truth.ts';
+import {
+  canRecur,
+  endOf,
+  entryOf,
+  type Fact,
+  type Hospital,
+  hospitals,
+  isSecret,
+  type MedicalRecord,
+  newestVersionOf,
+  type Person,
+} from '../truth.ts';
 import { describe } from '../violation.ts';
 import { choice, type Events, hasMoved, hospitalsOf, when } from './event.ts';
 import { addRecord, changeableFacts, findInList, kindWeights, labelsOf, labelWeights, newFact, noteStored } from './filing.ts';
@@ -112,6 +123,13 @@ function systemChanges(
 ) {
   const facts = changeableFacts(family, person).filter((fact) => canDo(fact, entryOf(fact).author));
   return facts.map((fact) => choice({ fact: fact.id }, () => report(family, addRecord(family, fact, role))));
+}
+
+function mentions(family: Family, fact: Fact, at: Hospital) {
+  return Object.entries({ entry: 2, letter: 1 }).map(([as, weight]) => {
+    const write = () => Object.assign(addRecord(family, fact, 'repeat', { hospital: at, author: 'put' }), { isLetter: as === 'letter' });
+    return choice({ fact: fact.id, at, as }, () => report(family, write()), weight * (isSecret(fact) ? 4 : 1));
+  });
 }
 
 export const feedEvents: Events = {
@@ -233,18 +251,12 @@ export const feedEvents: Events = {
     choices: (family, person) =>
       family.truth
         .factsOf(person)
-        .filter((fact) => ['medicine', 'problem'].includes(fact.kind) && !endOf(fact) && !fact.isDoubtful)
+        .filter((fact) => canRecur(fact) && !endOf(fact) && !fact.isDoubtful)
         .filter((fact) => fact.records.every((record) => record.state === 'stored' && !record.isConfidential && !record.erasure))
         .flatMap((fact) =>
           numberedHospitals(family, person)
             .filter((at) => !fact.isSensitive || person.role !== 'child' || hasMoved(person, at))
-            .map((at) =>
-              choice(
-                { fact: fact.id, at },
-                () => report(family, addRecord(family, fact, 'repeat', { hospital: at, author: 'put' })),
-                fact.isSensitive || fact.isHidden ? 4 : 1,
-              ),
-            ),
+            .flatMap((at) => mentions(family, fact, at)),
         ),
   },
 
