@@ -16,6 +16,7 @@ caduceus_check(compat.${last}.commands SLICE compat
 caduceus_check(compat.${last}.ask SLICE compat COMMAND ${NODE} ${here}/ask_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.${last}.consent SLICE compat COMMAND ${NODE} ${here}/consent_test.mjs ${CMAKE_BINARY_DIR})
 caduceus_check(compat.${last}.emergency SLICE compat COMMAND ${NODE} ${here}/emergency_test.mjs ${CMAKE_BINARY_DIR})
+caduceus_check(compat.${last}.withheld SLICE compat COMMAND ${NODE} ${here}/withheld_test.mjs ${CMAKE_BINARY_DIR})
 # The FHIR, HL7 v2 and HTTP requests that the releases documented.
 caduceus_check(compat.requests SLICE compat COMMAND ${NODE} ${here}/requests_test.mjs ${CMAKE_BINARY_DIR})
 set_tests_properties(compat.requests PROPERTIES FIXTURES_REQUIRED network)

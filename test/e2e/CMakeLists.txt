@@ -45,7 +45,7 @@ story(wallet.story SCRIPT wallet ARGUMENTS --story)
 caduceus_check(e2e.demo SLICE commands
   COMMAND ${NODE} ${CMAKE_SOURCE_DIR}/tools/demo/demo.mjs --json --build ${CMAKE_BINARY_DIR} --dir ${CMAKE_BINARY_DIR}/demo --port 17400)
 set_tests_properties(e2e.demo PROPERTIES ENVIRONMENT_MODIFICATION ${cheap_argon2})
-stories_of(commands user fhir interop sickest desk_code new_keys orders ordinary_care representative staff_log staff_roles)
+stories_of(commands user fhir interop sickest desk_code new_keys orders ordinary_care representative staff_log staff_roles withheld)
 stories_of(commands chart confirmation devnet identity index large_record night_shift readers reading recovery start writing)
 stories_of(commands bad_input try ${heavy})
 if(TARGET caduceus-reader)
