@@ -9,7 +9,6 @@
 #include "core/roles/doctor/records/doctor_deliveries.h"
 #include "core/roles/doctor/records/patient_index.h"
 #include "core/roles/doctor/records/rights_overview.h"
-#include "core/roles/doctor/records/stopped_medicines.h"
 
 namespace caduceus::roles::agent {
 namespace {
@@ -315,7 +314,7 @@ void prune(WriteSet& step, Time now) {
   for (const Right& right : rights_of(step, std::nullopt)) {
     if (right.kind == RightKind::emergency) emergencies.insert(right.key.id);
     if (right.is_over(now)) over[{right.key.patient, right.key.hospital}].insert(right.key.id);
-    if (right.is_over(now)) forget_stop_tags(step, right.key);
+    if (right.is_over(now)) step.put_bytes(doctor_table::stop_tags.id, encode(right.key), std::nullopt);
     note_ended_consent(step, right, now);
     if (right.until <= now) step.erase(reader_rights, right.key);
   }

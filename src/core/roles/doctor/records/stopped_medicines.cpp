@@ -74,8 +74,6 @@ void take_stop_tags(WriteSet& step, const RightKey& right, const StopTags& state
   if (stopped_under_any_right(step, right.patient) != marked) count_change(step, right.patient);
 }
 
-void forget_stop_tags(WriteSet& step, const RightKey& right) { step.erase(known_stop_tags, right); }
-
 std::set<StoppedEntry> stopped_entries(const WriteSet& view, std::span<const RightKey> rights) {
   TagsByHospital all;
   for (const RightKey& key : rights) {

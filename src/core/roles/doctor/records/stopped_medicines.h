@@ -21,9 +21,8 @@ struct StoppedEntry {
 
 // An excerpt, or a hospital that was restored, may lack a stop that the reader knows of. Their tags are therefore only added.
 enum class EarlierTags : std::uint8_t { replaced, kept };
-// Stores a right's tags, and counts that as news of the patient if other entries are marked now.
+// Stores a right's tags, and counts that as news of the patient if other entries are marked now. prune() erases them.
 void take_stop_tags(WriteSet& step, const RightKey& right, const StopTags& stated, EarlierTags earlier);
-void forget_stop_tags(WriteSet& step, const RightKey& right);
 
 // REQUIRES: the rights are one patient's.
 [[nodiscard]] std::set<StoppedEntry> stopped_entries(const WriteSet& view, std::span<const RightKey> rights);
