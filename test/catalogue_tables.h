@@ -10,6 +10,7 @@
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/records/search_index.h"
+#include "core/roles/hospital/state/plain_handlers.h"
 #include "test/clinical/charts.h"
 
 namespace caduceus::roles {
@@ -81,6 +82,11 @@ struct CatalogueTables {
   void choose(const Bytes32& subject, bool is_set = true) {
     now = now + 1000;
     EXPECT_TRUE(set_exclusion(step, patient, {subject, is_set, now}));
+  }
+
+  void set_stop_key(bool is_everywhere = true) {
+    SeededRng rng(1);
+    EXPECT_TRUE(handle({step, hospital, patient, now, rng}, SetStopKey{Wiped(Bytes32{7}), is_everywhere}));
   }
 
   // Grants these records as of now, and shows the grant.

@@ -52,6 +52,30 @@ TEST_F(CatalogueMessagesTest, AnAnswerIsTheHospitalsAndBelongsToOneRequest) {
   EXPECT_EQ(opened(hospital.signing, request).error(), Reject::catalogue_page);
 }
 
+TEST_F(CatalogueMessagesTest, StopTagsFollowTheAnswerOnlyIfTheyAreWanted) {
+  const StopTags tags{{{TaggedMedicine{{1, 1}, 2, 3}}}, {{4, 5}}};
+  const auto begun = [&](bool wants_tags) {
+    return must(CatalogueRequester::begin(ppub, doctor.signing, licence, party, {{{1}}, {{2}}}, now, rng, false, wants_tags));
+  };
+  const auto answered = [&](const CatalogueRequester& requester, const Tail<LostPeriods>& lost) {
+    CatalogueAnswer answer{.time = now, .lost_periods = lost};
+    answer.results.items.resize(requester.request().queries.items.size());
+    for (CatalogueResult& result : answer.results.items) result = Refusal::of(Reject::right_unknown);
+    answer.results.items.at(1).emplace<CataloguePage>().stop_tags = tags;
+    return must(requester.open(ppub, seal_catalogue_answer(ppub, hospital.signing, requester.request(), answer, rng)));
+  };
+  for (const Tail<LostPeriods>& lost : {Tail<LostPeriods>{}, Tail<LostPeriods>{LostPeriods{{LostPeriod{Time(5), Time(9)}}}}}) {
+    for (const bool wants_tags : {false, true}) {
+      const CatalogueAnswer answer = answered(begun(wants_tags), lost);
+      ASSERT_EQ(answer.results.items.size(), 2U);
+      EXPECT_EQ(std::get<CataloguePage>(answer.results.items[1]).stop_tags, wants_tags ? std::optional(tags) : std::nullopt);
+      EXPECT_EQ(answer.lost_periods, lost);
+    }
+  }
+  const std::vector<CatalogueQuery> many(CatalogueRequest::most_queries);
+  EXPECT_EQ(queries_that_fit(many), CatalogueRequest::most_queries - 1);
+}
+
 TEST_F(CatalogueMessagesTest, ARequestIsRefusedByName) {
   CatalogueRequest request = must(begin({CatalogueQuery{}})).request();
   EXPECT_TRUE(verify(ppub, storing, request, view()));

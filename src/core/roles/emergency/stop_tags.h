@@ -17,7 +17,7 @@ using StopTag = std::uint64_t;
 // `ingredient` is one of clinical::ingredient_keys().
 [[nodiscard]] StopTag stop_tag(const SecretKey& key, std::string_view ingredient);
 
-// Names an entry that gives a medicine. An entry appears once for each key of its ingredients.
+// Names the entry of a medicine that is current, paused or planned. An entry appears once for each key of its ingredients.
 struct TaggedMedicine {
   RecordPlace record{};
   std::uint32_t position = 0;  // clinical::Entry::position

@@ -62,6 +62,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     bool is_endorsed_without_link = false;  // a valid unlock request of one of this hospital's doctors
     Checked<void> admitted{};
     Identity patient{};
+    bool is_emergency = false;
+    bool is_overdue = false;  // An emergency gets its page with a gap, rather than none.
     Checked<roles::CataloguePage> page{};
 
     template <class Right>
@@ -130,13 +132,12 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
                                         : reject(query.admitted.error());
       if (!right) {
         query.page = reject(right.error());
-      } else if (std::holds_alternative<roles::KnownEmergency>(right->basis)) {
-        unanswered_.push_front(&query);
-        patience_ = emergency_patience;
-      } else {
-        query.patient = right->patient;
-        unanswered_.push_back(&query);
+        continue;
       }
+      query.patient = right->patient;
+      query.is_emergency = std::holds_alternative<roles::KnownEmergency>(right->basis);
+      query.is_emergency ? unanswered_.push_front(&query) : unanswered_.push_back(&query);
+      if (query.is_emergency) patience_ = emergency_patience;
     }
     if (request_.wants_stamps) unstamped_ = roles::rights_of_reader(step, request_.reader(), roles::CatalogueAnswer::most_stamps);
     answer_.condition = {!context_.journal().outlives_disk(), roles::feed_silence(step, context_.now())};
@@ -154,8 +155,8 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
     while (!unanswered_.empty()) {
       Query& query = *unanswered_.front();
       roles::WriteSet step = context_.step();
-      query.page =
-          roles::answer_query(step, *query.asked, reader_view(context_, request_.licence.licence), room_, is_caught_up(query.patient));
+      query.page = roles::answer_query(step, *query.asked, reader_view(context_, request_.licence.licence), room_,
+                                       query.is_overdue || is_caught_up(query.patient));
       if (!query.page && query.page.error() == Reject::hospital_busy) return await_analysis(query.patient, patience_);
       unanswered_.pop_front();
       save(step);
@@ -195,9 +196,15 @@ class RecordCatalogues::Listing : public std::enable_shared_from_this<Listing> {
   void await_analysis(const Identity& patient, std::chrono::milliseconds patience) {
     service_.analyses_.run(patient, time_left(patience), [self = shared_from_this(), patient](bool has_succeeded) {
       if (has_succeeded) self->analysed_.insert(patient);
-      if (!has_succeeded) self->unanswered_.empty() ? self->unstamped_.pop_back() : self->unanswered_.pop_front();
+      if (!has_succeeded) self->stop_waiting();
       self->answer_next();
     });
+  }
+
+  void stop_waiting() {
+    if (unanswered_.empty()) return unstamped_.pop_back();
+    Query& query = *unanswered_.front();
+    if (!query.is_emergency || std::exchange(query.is_overdue, true)) unanswered_.pop_front();
   }
 
   // The request may have waited, so every right is checked again.

@@ -244,6 +244,34 @@ TEST_F(RecordCataloguesTest, AnEmergencyListsTokensThatRead) {
   EXPECT_EQ(log().size(), 2U);
 }
 
+TEST_F(RecordCataloguesTest, ARepeatCannotBeReadByItsToken) {
+  const auto medicine = [](const std::string& name) {
+    return R"({"resourceType":"MedicationStatement","status":"active","medicationCodeableConcept":{"text":")" + name + R"("}})";
+  };
+  const Keyslot keyslot = enrol(1);
+  name_keyslot(keyslot);
+  for (const char* name : {"Sertraline 50 mg", "Sertraline 100 mg"}) ASSERT_EQ(deliver_fhir(medicine(name)), "");
+  const EmergencyRequest unlock = guest_opening().request();
+  licences_.emplace(guest().identity(), unlock.licence);
+  const SecretKey token = roles::list_token(agreement_->factors(), keyslot_hash(keyslot));
+  auto query = showing(guest(), roles::EmergencyRight{unlock, roles::list_proof(token, unlock)});
+  EXPECT_THAT(list(guest(), query), testing::StartsWith("3.1 2.1 "));
+  const SecretKey repeat = page_.tokens.items.at(0).value().copy();
+  const roles::Exclusion hidden{hash_of(page_.items.items.at(1).terms.value()), true, NodeClock::wall()};
+  get<roles::Done>(patient(), roles::sign_exclusion(ppub(), patient_->member.keys.signing, hospital().identity(), hidden, world().rng));
+  ASSERT_EQ(deliver_fhir(medicine("Sertraline 150 mg")), "");
+  ASSERT_EQ(deliver_fhir(medicine("Warfarin")), "");
+  query.cursor = {};
+  list(guest(), query);
+  std::set<std::uint32_t> batches;
+  for (const roles::CatalogueItem& item : page_.items.items) {
+    if (item.state == roles::ItemState::current) batches.insert(item.place.batch);
+  }
+  EXPECT_THAT(batches, testing::ElementsAre(1, 5)) << "the listing waits for the analysis";
+  EXPECT_EQ(page_.unreadable, 0U);
+  EXPECT_EQ(reason(read_by({{3, 1}}, {&repeat})), "record_unknown");
+}
+
 TEST_F(RecordCataloguesTest, ABarEndsListsAndReadsAndOutlastsARestart) {
   const SupWorld::Member& member = patient_->member;
   const auto signed_bars = [&](const roles::Bars& bars) {

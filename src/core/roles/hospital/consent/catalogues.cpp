@@ -7,6 +7,7 @@
 #include "core/roles/hospital/consent/catalogue_chain.h"
 #include "core/roles/hospital/consent/coverage.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
+#include "core/roles/hospital/consent/stop_keys.h"
 #include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/records/error_reports.h"
 #include "core/roles/hospital/records/file_ranking.h"
@@ -28,16 +29,17 @@ struct CatalogueHead {
   std::uint32_t unreadable = 0;
   RegisterNote note{};
   HoldGaps hold_gaps{};
+  Tail<StopTags> stop_tags{};
 
   static auto fields(auto& self, auto visit) {
-    return visit(self.file, self.cursor, self.outdated_tags, self.unreadable, self.note, self.hold_gaps);
+    return visit(self.file, self.cursor, self.outdated_tags, self.unreadable, self.note, self.hold_gaps, self.stop_tags);
   }
 };
 constexpr Table<RightId, CatalogueHead> catalogue_heads{hospital_table::catalogue_heads};
 
 CatalogueStamp stamp_of_head(const RightId& right, const CatalogueHead& head) {
   const Bytes32 whole = hash({as_bytes("catalogue stamp"), right, head.cursor.hash, encode(head.outdated_tags), encode(head.unreadable),
-                              encode(head.note), encode(head.hold_gaps)});
+                              encode(head.note), encode(head.hold_gaps), encode(head.stop_tags)});
   return decode<CatalogueStamp>(ByteView(whole).first(sizeof(CatalogueStamp))).value();
 }
 
@@ -59,7 +61,8 @@ FileVersion file_version_of(const WriteSet& step, const KnownRight& right) {
   for (const Exclusion& one : exclusions_of(step, name)) version += (2 * one.time.value()) + (one.is_excluded ? 1U : 0U);
   // A release that read the records differently has judged them differently, so its catalogue must not count as up to date.
   // That includes release 0.3.0, which also applies version 1 to all terms.
-  if (catalogue_policy_of(right) != nullptr) version += std::uint64_t{clinical::derivation_version} << 56U;
+  if (catalogue_policy_of(right) != nullptr || std::holds_alternative<KnownEmergency>(right.basis))
+    version += std::uint64_t{clinical::derivation_version} << 56U;
   return {name, version + erasures_of(step, name).size()};
 }
 
@@ -159,11 +162,15 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   if (before.file == version) return before;
   const PatientFile file(step, hospital, version.first);
   const FileCover cover = cover_file(step, file, right);
-  if (cover.awaits_analysis && !is_caught_up) return reject(Reject::hospital_busy);
+  const bool is_emergency = std::holds_alternative<KnownEmergency>(right.basis);
+  // An emergency does not wait for the tags alone. They follow with the analysis that the excerpt needs.
+  const bool awaits_analysis = cover.awaits_analysis || (!is_emergency && stop_tags_await_analysis(step, file, cover));
+  if (awaits_analysis && !is_caught_up) return reject(Reject::hospital_busy);
   CatalogueHead head{version, before.cursor, {cover.outdated_tags}};
-  const bool is_excluded = std::holds_alternative<KnownEmergency>(right.basis) && has_choice(step, right.patient, subject_of(hospital));
+  head.stop_tags.value = stop_tags_of(step, file, cover);
+  const bool is_excluded = is_emergency && has_choice(step, right.patient, subject_of(hospital));
   if (!is_excluded) head.note = shown_standing(step, version.first).note;
-  if (cover.awaits_analysis) head.file.second = UINT64_MAX;  // so that the next query judges again
+  if (awaits_analysis) head.file.second = UINT64_MAX;  // so that the next query judges again
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     if (cover.records[i].held_back == HeldBackReason::unreadable && file.records()[i].state != RecordState::withdrawn) ++head.unreadable;
   }
@@ -264,12 +271,13 @@ CataloguePage page_after(const WriteSet& step, const KnownRight& right, const Ca
   page.cursor = {after ? query.cursor.change : 0, head.cursor.hash};
   page.hold_gaps = head.hold_gaps;
   const std::vector<ChainChange> pending = after ? *std::move(after) : changes_after(step, right.id, {}).value();
-  const std::size_t tag_bytes = head.outdated_tags.items.size() * sizeof(std::uint16_t);
+  const std::size_t tag_bytes = (head.outdated_tags.items.size() * sizeof(std::uint16_t)) + encode(head.stop_tags).size();
   const bool has_room = tag_bytes <= room;
   std::vector<bool> is_sent(pending.size());
   if (has_room) {
     room -= tag_bytes;
     page.outdated_tags = head.outdated_tags;
+    page.stop_tags = head.stop_tags.value;
     is_sent = fill_page(step, right, pending, std::min<std::size_t>(query.page_size, CataloguePage::most_items), page, room);
   }
   for (std::size_t i = 0; i < pending.size(); ++i) {

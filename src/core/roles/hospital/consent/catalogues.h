@@ -13,7 +13,7 @@ namespace caduceus::roles {
 constexpr std::size_t least_query_room = 402;
 
 // Brings the catalogue up to date, and returns the next page. `query.shown` is not looked at. What the page has beyond
-// least_query_room is taken from `room`. `is_caught_up`: all records that came before the request are analysed, so the others can wait.
+// least_query_room is taken from `room`. `is_caught_up`: the request has waited long enough for analyses, so other records come later.
 // Errors: hospital_busy until the patient's file is analysed; too_long if the lost records do not fit; those of right_in_force().
 [[nodiscard]] Checked<CataloguePage> answer_query(WriteSet& step, const CatalogueQuery& query, const ReaderView& view, std::size_t& room,
                                                   bool is_caught_up = false);

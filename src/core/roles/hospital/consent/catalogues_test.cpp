@@ -185,6 +185,24 @@ TEST_F(CataloguesTest, AfterAGapInTheLogAnOlderAgentIsNotToldThatItsCopyIsCurren
   EXPECT_EQ(hash_of(stated()[0].terms), zinc);
 }
 
+TEST_F(CataloguesTest, AnEmergencyGetsNoStatusOfARepeat) {
+  const auto iron = write(result("Iron")), lithium = write(taking("Lithium"));
+  choose(lithium);
+  const auto repeat = write(taking("Lithium 400 mg"));
+  correct(iron, result("Iron", "'note':[{'text':'takes lithium'}],"));
+  ASSERT_TRUE(analyse());
+  EmergencyRequest request;
+  request.kind = EmergencyKind::read;
+  request.scope = {patient, hospital, {{{1, 1}, {3, 1}}}, {}};
+  request.proofs.items.resize(2);
+  request.licence.licence = licence;
+  AccessLog(step).add(patient, request, now);
+  const auto stated = statuses_for(step, hospital, licence.doctor, {patient, {{iron, repeat}}});
+  ASSERT_EQ(stated.size(), 1U);
+  EXPECT_EQ(stated[0].state, RecordState::corrected);
+  EXPECT_FALSE(stated[0].corrected_by);
+}
+
 TEST_F(CataloguesTest, AGapInTheLogDoesNotHideLaterReadsByAuthors) {
   write("A letter");
   SeededRng rng(1);

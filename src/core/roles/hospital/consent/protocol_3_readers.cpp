@@ -2,6 +2,8 @@
 
 #include <set>
 
+#include "core/roles/grant_messages.h"
+#include "core/roles/hospital/consent/emergency_cover.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/opaque_log.h"
@@ -34,17 +36,50 @@ Readings readings_of(const WriteSet& step, const Identity& patient) {
   return all;
 }
 
-// Leaves out whoever named the record in an emergency after it was excluded, and so was not given it.
-std::set<Identity> readers_of(const HeldRecord& record, const Readings& readings, const PatientFile& file) {
-  const auto found = readings.find(record.place);
-  if (found == readings.end()) return {};
-  const Time until = file.at(record.place).excluded_since.value_or(Time(UINT64_MAX));
-  std::set<Identity> all;
-  for (const auto& [doctor, time] : found->second) {
-    if (time == Time(0) || time < until) all.insert(doctor);
+// Says what one doctor may have been given of a patient's file.
+class GivenRecords {
+ public:
+  GivenRecords(const WriteSet& step, const Identity& hospital, const Identity& patient, const Identity& doctor)
+      : doctor_(doctor),
+        file_(step, hospital, patient, PatientFile::Facts::skipped),
+        left_out_(left_out_of_emergency(step, file_, doctor)) {
+    for (const FileRecord& record : file_.records()) {
+      const auto since = hidden_since(record);
+      if (since) first_hiding_ = std::min(*since, first_hiding_.value_or(*since));
+    }
   }
-  return all;
-}
+
+  // Whoever named the record in an emergency after it was left out was not given it. A repeat may be left out since the first hiding.
+  [[nodiscard]] bool has(const HeldRecord& record, const Readings& readings) const {
+    const auto time = time_of_reading(record, readings);
+    if (!time || *time == Time(0) || !left_out_.contains(record.place)) return time.has_value();
+    return *time < file_.at(record.place).excluded_since.value_or(first_hiding_.value_or(Time(0)));
+  }
+
+  // The status for an emergency names no correction that is left out.
+  [[nodiscard]] StatedStatus status_of(const HeldRecord& record, bool is_for_emergency) const {
+    StatedStatus status = file_.revisions().status_of(record.terms);
+    const auto is_correction = [&](const RecordPlace& place) { return file_.at(place).htxm == status.corrected_by; };
+    if (is_for_emergency && status.corrected_by && std::ranges::any_of(left_out_, is_correction)) status.corrected_by.reset();
+    return status;
+  }
+
+  [[nodiscard]] std::optional<Time> time_of_reading(const HeldRecord& record, const Readings& readings) const {
+    const auto found = readings.find(record.place);
+    return found != readings.end() && found->second.contains(doctor_) ? std::optional(found->second.at(doctor_)) : std::nullopt;
+  }
+
+ private:
+  [[nodiscard]] std::optional<Time> hidden_since(const FileRecord& record) const {
+    if (!record.is_hidden_as_repeat) return record.excluded_since;
+    return file_.set_since(hidden_as_repeat_subject(file_.revisions().first_version(record.htxm)));
+  }
+
+  Identity doctor_;
+  PatientFile file_;
+  std::set<RecordPlace> left_out_;
+  std::optional<Time> first_hiding_;
+};
 
 // Adds the patient's erased records of which the doctor may have a copy.
 void add_erased(const WriteSet& step, const Identity& hospital, const Identity& doctor, const Identity& patient, EndedRights& ended) {
@@ -52,11 +87,11 @@ void add_erased(const WriteSet& step, const Identity& hospital, const Identity& 
   step.for_each_under(erased_records, encode(patient), [&](const auto& key, Byte /*value*/) { erased.push_back(key.second); });
   if (erased.empty()) return;
   const Readings readings = readings_of(step, patient);
-  const PatientFile file(step, hospital, patient, PatientFile::Facts::skipped);
+  const GivenRecords given(step, hospital, patient, doctor);
   for (const TransactionHash& htxm : erased) {
     const auto record = step.get(held_records, htxm);
     if (!record || ended.erased.items.size() == EndedRights::most_erased) continue;
-    const bool has_read = record->patient == patient && readers_of(*record, readings, file).contains(doctor);
+    const bool has_read = record->patient == patient && given.has(*record, readings);
     if (has_read || record->terms.doctor == doctor) ended.erased.items.push_back(htxm);
   }
 }
@@ -66,7 +101,7 @@ void add_erased(const WriteSet& step, const Identity& hospital, const Identity& 
 std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hospital, const Identity& doctor, const AskStatuses& ask) {
   constexpr std::size_t most_files = 4;  // a request is about one person, whose records may be moving to new keys
   const auto readings = readings_of(step, ask.patient);
-  std::map<Identity, PatientFile> files;
+  std::map<Identity, GivenRecords> files;
   std::vector<StatedStatus> all;
   for (const TransactionHash& htxm : ask.records.items) {
     const auto record = step.get(held_records, htxm);
@@ -76,9 +111,9 @@ std::vector<StatedStatus> statuses_for(const WriteSet& step, const Identity& hos
     const bool was_read = record->patient == ask.patient && readings.contains(record->place);
     if (!is_author && !was_read) continue;
     if (files.size() == most_files && !files.contains(record->patient)) continue;
-    const PatientFile& file =
-        files.try_emplace(record->patient, step, hospital, record->patient, PatientFile::Facts::skipped).first->second;
-    if (is_author || readers_of(*record, readings, file).contains(doctor)) all.push_back(file.revisions().status_of(record->terms));
+    const GivenRecords& given = files.try_emplace(record->patient, step, hospital, record->patient, doctor).first->second;
+    if (is_author || given.has(*record, readings))
+      all.push_back(given.status_of(*record, !is_author && given.time_of_reading(*record, readings) != Time(0)));
   }
   return all;
 }

@@ -6,12 +6,13 @@
 
 namespace caduceus::roles {
 
-[[nodiscard]] bool has_stop_key(const WriteSet& step, const Identity& patient);
 // Says whether all of the patient's hospitals have the key. Until then a stop has to pass, because its entry elsewhere would look current.
 [[nodiscard]] bool is_stop_key_everywhere(const WriteSet& step, const Identity& patient);
 
 // Returns nothing if the cover has no marks, or the patient has sent no key. A record that awaits its analysis has no tags.
 // REQUIRES: the facts were read.
 [[nodiscard]] std::optional<StopTags> stop_tags_of(const WriteSet& step, const PatientFile& file, const FileCover& cover);
+// Says whether stop_tags_of() lacks the tags of such a record.
+[[nodiscard]] bool stop_tags_await_analysis(const WriteSet& step, const PatientFile& file, const FileCover& cover);
 
 }  // namespace caduceus::roles

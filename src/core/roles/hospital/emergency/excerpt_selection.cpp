@@ -6,7 +6,8 @@
 #include "core/clinical/select/proposal.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/hospital/consent/catalogues.h"
-#include "core/roles/hospital/consent/coverage.h"
+#include "core/roles/hospital/consent/emergency_cover.h"
+#include "core/roles/hospital/consent/stop_keys.h"
 #include "core/roles/hospital/records/error_reports.h"
 #include "core/roles/hospital/state/lost_periods.h"
 
@@ -25,7 +26,7 @@ class ExcerptSelector {
       : step_(step),
         unreadable_(unreadable),
         file_(step, hospital, patient),
-        cover_(cover_file(step, file_, {.patient = patient, .basis = KnownEmergency{}})),
+        cover_(emergency_cover(step, file_, std::nullopt)),
         reports_(open_error_reports(step, patient)),
         updates_(file_.records().size()),
         is_selected_(file_.records().size()),
@@ -33,6 +34,11 @@ class ExcerptSelector {
     draft_.excerpt.page.is_from_beginning = true;
     describe_for_emergency(step, hospital, patient, draft_.excerpt.page);
     draft_.excerpt.lost_periods = lost_periods_of(step);
+    draft_.excerpt.page.unreadable =
+        static_cast<std::uint32_t>(std::ranges::count(cover_.records, HeldBackReason::unreadable, &RecordCover::held_back));
+    draft_.is_unjudged = cover_.awaits_analysis;
+    draft_.excerpt.page.stop_tags = stop_tags_of(step, file_, cover_);
+    if (auto& tags = draft_.excerpt.page.stop_tags) medicines_ = std::exchange(tags->medicines.items, {});
     room_ -= encode_secret(draft_.excerpt).size();
   }
 
@@ -46,6 +52,7 @@ class ExcerptSelector {
       if (cover_.records[i].is_in && file_.records()[i].is_erased && !is_selected_[i]) add(i, clinical::Rank::other);
     }
     mark_gaps();
+    if (auto& tags = draft_.excerpt.page.stop_tags) std::ranges::sort(tags->medicines.items);
     return std::move(draft_);
   }
 
@@ -55,7 +62,7 @@ class ExcerptSelector {
     std::uint32_t position = clinical::RecordUpdate::no_position;
   };
 
-  // Only records that an emergency covers count, so an excluded one leaves no trace.
+  // Only records that an emergency covers count. The cover has marked what the others update.
   void find_updates() {
     const auto link = [&](std::optional<std::size_t> record, std::optional<std::size_t> by, std::uint32_t position) {
       if (record && by && cover_.records[*record].is_in && cover_.records[*by].is_in) updates_[*record].push_back({*by, position});
@@ -114,13 +121,16 @@ class ExcerptSelector {
               .earlier = item.earlier,
               .corrected_by = item.corrected_by,
               .is_hidden = item.is_hidden};
-    const std::uint64_t size = beside + encode(item).size();
+    const auto medicines = std::ranges::equal_range(medicines_, record.place, {}, &TaggedMedicine::record);
+    const std::uint64_t size = beside + encode(item).size() + (has_bytes ? medicines.size() * encode(TaggedMedicine{}).size() : 0);
     if (size > room_) return false;
     room_ -= size;
     items.push_back(std::move(item));
     listed_.push_back(i);
-    if (has_bytes) draft_.excerpt.records.items.push_back(empty);
-    if (has_bytes) draft_.bodies.push_back({record.body, record.size});
+    if (!has_bytes) return true;
+    draft_.excerpt.records.items.push_back(empty);
+    draft_.bodies.push_back({record.body, record.size});
+    for (const TaggedMedicine& one : medicines) draft_.excerpt.page.stop_tags->medicines.items.push_back(one);
     return true;
   }
 
@@ -151,6 +161,7 @@ class ExcerptSelector {
   std::vector<std::vector<Update>> updates_;  // of each record
   std::vector<bool> is_selected_, is_left_out_;
   std::vector<std::size_t> listed_;
+  std::vector<TaggedMedicine> medicines_;  // of all covered records
   std::uint64_t room_ = excerpt_room;
   ExcerptDraft draft_;
 };
@@ -176,7 +187,8 @@ LaterRecords judge_later_records(const WriteSet& step, const Identity& patient, 
     const auto facts = step.get(record_facts, {patient, place});
     if (facts && facts->derivation == clinical::derivation_version) {
       const bool is_linked = !facts->updates.items.empty() || !facts->version_of.items.empty();
-      if (is_linked || facts->is_unreadable || has_excerpt_content(*facts)) found = LaterRecords::relevant;
+      if (is_linked || facts->is_unreadable || has_excerpt_content(*facts) || !facts->ingredients.items.empty())
+        found = LaterRecords::relevant;
       continue;
     }
     // Neither an erased record nor the hospital's own notice is ever analysed.

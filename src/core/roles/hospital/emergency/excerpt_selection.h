@@ -18,7 +18,9 @@ struct ExcerptDraft {
   Excerpt excerpt{};  // its records have only their htxM
   std::vector<Body> bodies{};  // beside the records
   std::uint32_t unanalysed = 0;  // records of which nobody knows yet whether they are urgent; `left_out` does not count them
+  bool is_unjudged = false;  // The page's gap has records that are left out only until the file is analysed.
 
+  [[nodiscard]] bool awaits_analysis() const { return unanalysed > 0 || is_unjudged; }
   // Changes whenever the excerpt does, because each item has the hash of its record.
   [[nodiscard]] Bytes32 digest() const;
 };

@@ -2,6 +2,7 @@
 
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/emergency/index_entries.h"
+#include "core/roles/hospital/consent/emergency_cover.h"
 #include "core/roles/hospital/records/patient_file.h"
 
 namespace caduceus::roles {
@@ -13,10 +14,11 @@ Checked<ReadMarks> marks_for(const WriteSet& step, const AskMarks& ask, const Re
   if (distance(view.now, ask.ts3) > request_window) return reject(Reject::request_time);
   const Bytes32& slot = emergency.slot.value();
   const PatientFile file(step, view.hospital, ask.patient, PatientFile::Facts::skipped);
+  const std::set<RecordPlace> left_out = left_out_of_emergency(step, file, emergency.reader);
   ReadMarks marks;
   for (const RecordPlace& place : ask.records.items) {
     const auto found = record_at(step, ask.patient, place);
-    const bool is_covered = found && file.at(place).is_for_emergencies();
+    const bool is_covered = found && !left_out.contains(place);
     const SecretKey token = is_covered ? emergency_token(found->second.factor, slot)
                                        : derive_key(KeyHash::hsk, "void-mark", {encode_secret(link).expose(), slot, encode(place)});
     marks.items.push_back(emergency_mark(token, emergency.reader, ask.ts3));

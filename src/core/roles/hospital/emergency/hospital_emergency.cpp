@@ -1,6 +1,7 @@
 
 #include "core/roles/hospital/emergency/hospital_emergency.h"
 
+#include "core/roles/hospital/consent/emergency_cover.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
 #include "core/roles/hospital/emergency/kept_calls.h"
 #include "core/roles/hospital/emergency/lookup.h"
@@ -104,12 +105,13 @@ Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& s
   }
   read.records = records_at(step, patient, request.scope.records.items, request.time);
   const PatientFile file(step, self, patient, PatientFile::Facts::skipped);
+  const std::set<RecordPlace> left_out = left_out_of_emergency(step, file, request.licence.licence.doctor);
   for (auto& [htxm, record] : read.records) {
     if (record.is_erased && !is_hidden(step, htxm)) continue;
     const FileRecord& filed = file.at(record.place);
     // Releases that know no status would show a withdrawn record as current.
-    record.is_erased = filed.is_hidden || filed.excluded_since || filed.state == RecordState::withdrawn;
-    if (filed.excluded_since) htxm = {};
+    record.is_erased = filed.is_hidden || left_out.contains(record.place) || filed.state == RecordState::withdrawn;
+    if (left_out.contains(record.place)) htxm = {};
   }
   TRY_VOID(check_any_is_here(read.records));
   read.forms.takes_unbound = !step.get(retired_tokens, patient);

@@ -42,7 +42,7 @@ struct EmergencyRead {
   std::optional<Secret<Scalar>> list_factor{};  // likewise: that of τ_A, for the list mark
 };
 // Reads what the request needs, after check_committed(): who has no committed tx_ur learns nothing of the patient (R22).
-// A record that was withdrawn counts as erased, and one that the patient has excluded as unknown.
+// A record that was withdrawn counts as erased, and one that an emergency does not cover as unknown.
 // Errors: those of check_committed(), emergency_barred, keyslot_unknown, keyslot_version (her slot is opened by §13), emergency_limit, and those of
 // check_any_is_here().
 [[nodiscard]] Checked<EmergencyRead> prepare_emergency(const WriteSet& step, const Identity& self, const EmergencyRequest& request,

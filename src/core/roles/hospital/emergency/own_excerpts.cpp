@@ -54,7 +54,7 @@ ExcerptPlan plan_excerpts(const WriteSet& step, const ExcerptTask& task, Unanaly
   std::set<Bytes32> addresses;
   if (const auto link = task.slots.empty() ? Checked<Visit>(reject(Reject::visit_unknown)) : active_visit_of(step, task.patient)) {
     plan.draft = select_excerpt(step, task.hospital, task.patient, unreadable);
-    if (plan.draft.unanalysed > 0 && unanalysed == Unanalysed::await) return {.awaits_analysis = true};
+    if (plan.draft.awaits_analysis() && unanalysed == Unanalysed::await) return {.awaits_analysis = true};
     if (unanalysed == Unanalysed::count) plan.draft.excerpt.left_out += plan.draft.unanalysed;
     plan.digest = plan.draft.digest();
     for (const Bytes32& slot : task.slots) {
@@ -84,7 +84,7 @@ std::vector<ListedChange> make_changes(const ExcerptTask& task, const ExcerptPla
 bool complete_task(WriteSet& step, const ExcerptTask& task, const ExcerptPlan& plan, std::vector<ListedChange> changes) {
   if (!plan.written.empty() && excerpt_dues(step, task.patient).urgent != task.dues.urgent) return false;
   clear_excerpt_dues(step, task.patient, task.dues);
-  if (plan.draft.unanalysed > 0) queue_excerpt(step, task.patient, ExcerptQueue::gathered);
+  if (plan.draft.awaits_analysis()) queue_excerpt(step, task.patient, ExcerptQueue::gathered);
   if (changes.empty()) return true;
   OwnExcerpts own = task.own;
   for (std::size_t i = 0; i < changes.size(); ++i) {

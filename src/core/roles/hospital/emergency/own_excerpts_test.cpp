@@ -98,18 +98,41 @@ TEST_F(OwnExcerptsTest, AnItemIsThatOfAnEmergencysCatalogue) {
 }
 
 TEST_F(OwnExcerptsTest, AnExcludedRecordLeavesNoTrace) {
-  const auto warfarin = write(taking("Warfarin"));
+  write(taking("Warfarin"));
   const Bytes32 before = select_excerpt(step, hospital, patient).digest();
   EXPECT_EQ(signs(), "X");
   const Bytes32 alone = select_excerpt(step, hospital, patient).digest();
   EXPECT_NE(alone, before) << "it was not analysed";
-  const auto stop = write(taking("Warfarin", "stopped", tag("updates", warfarin)));
-  correct(stop, taking("Warfarin", "on-hold", tag("updates", warfarin)));
-  EXPECT_EQ(signs(), "XcX");
-  choose(stop);
+  const auto lithium = write(taking("Lithium"));
+  correct(lithium, taking("Lithium 400 mg"));
+  write(taking("Lithium 800 mg"));
+  EXPECT_EQ(signs(), "XcXX");
+  choose(lithium);
   EXPECT_TRUE(excerpt_dues(step, patient).urgent);
-  EXPECT_EQ(signs(), "X--");
+  EXPECT_EQ(signs(), "X---");
   EXPECT_EQ(select_excerpt(step, hospital, patient).digest(), alone);
+}
+
+TEST_F(OwnExcerptsTest, AHiddenStopMarksItsEntryAndHasATag) {
+  set_stop_key();
+  write(taking("Aspirin"));
+  const auto warfarin = write(taking("Warfarin"));
+  choose(write(taking("Warfarin", "stopped", tag("updates", warfarin))));
+  EXPECT_EQ(signs(), "XX-");
+  const CataloguePage page = opened().page;
+  for (const CatalogueItem& item : page.items.items) EXPECT_EQ(item.outdated.items.size(), item.place.batch == 2 ? 1U : 0U);
+  const StopTags& tags = page.stop_tags.value();
+  ASSERT_EQ(tags.medicines.items.size(), 2U);
+  EXPECT_THAT(tags.stopped.items, testing::Not(testing::Contains(tags.medicines.items[0].tag)));
+  EXPECT_THAT(tags.stopped.items, testing::Contains(tags.medicines.items[1].tag));
+}
+
+TEST_F(OwnExcerptsTest, AMixedRepeatIsAGap) {
+  choose(write(problem("HIV")));
+  write(clinical::bundle({problem("HIV"), taking("Warfarin")}));
+  EXPECT_EQ(signs(), "--");
+  EXPECT_EQ(opened().page.unreadable, 1U);
+  EXPECT_EQ(opened().left_out, 0U);
 }
 
 TEST_F(OwnExcerptsTest, HiddenAndDamagedRecordsAreCountedAndErasedOnesAreEnded) {
@@ -139,9 +162,11 @@ TEST_F(OwnExcerptsTest, AFullExcerptMarksWhatAMissingStopEnds) {
 }
 
 TEST_F(OwnExcerptsTest, ManySmallRecordsFillItAndPassNoAllergy) {
+  set_stop_key();
   write(allergy_to("Penicillin"));
   std::vector<std::string> medicines(1200);
-  for (std::size_t i = 0; i < medicines.size(); ++i) medicines[i] = taking("Medicine " + std::to_string(i), "completed", padding(300));
+  for (std::size_t i = 0; i < medicines.size(); ++i)
+    medicines[i] = taking("Medicine " + std::to_string(i), i % 2 == 0 ? "completed" : "active", padding(300));
   store(medicines);
   const Excerpt excerpt = opened();
   EXPECT_EQ(excerpt.page.items.items.front().place, (RecordPlace{1, 1}));
@@ -173,6 +198,7 @@ TEST_F(OwnExcerptsTest, AResultRewritesNoExcerptAndCostsTheSameAtAnySize) {
 // The shortcut for gathered records must never miss what a look at the whole file finds.
 TEST_F(OwnExcerptsTest, AfterAnyHistoryAComparisonFindsNothing) {
   SeededRng choices(1);
+  set_stop_key();
   std::vector<TransactionHash> written{write(result("Iron"))};
   for (int n = 0; n < 150; ++n) {
     const TransactionHash earlier = written.at(choices.below(written.size()));
@@ -262,8 +288,8 @@ TEST_F(OwnExcerptsTest, WithoutTimeForAnAnalysisItCountsTheUnknownRecordsUntilTh
   ASSERT_TRUE(complete(task, prepare(task, Unanalysed::count)));
   const Excerpt hasty = open_excerpt(patient, keys_for({4}).key, stored().change).value();
   EXPECT_TRUE(hasty.records.items.empty());
-  EXPECT_EQ(hasty.left_out, 1U);
-  EXPECT_EQ(opened().left_out, 0U);
+  EXPECT_EQ(hasty.left_out + hasty.page.unreadable, 1U);
+  EXPECT_EQ(opened().left_out + opened().page.unreadable, 0U);
 }
 
 TEST_F(OwnExcerptsTest, ALostChangeIsReplacedEvenIfTheClockIsBehindIt) {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/roles/emergency/index_entries.h"
+#include "core/roles/hospital/consent/emergency_cover.h"
 #include "core/roles/hospital/emergency/own_excerpts.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
@@ -15,22 +16,28 @@
 namespace caduceus::roles {
 namespace {
 
-// Returns what is left of an item, without its description, once its record may no longer be read; otherwise the item itself.
-// An excluded record leaves nothing.
-std::optional<CatalogueItem> item_at_successor(const WriteSet& step, const PatientFile& file, const Identity& patient,
-                                               const CatalogueItem& item) {
-  const TransactionHash htxm = hash_of(*item.terms);
-  CatalogueItem bare{item.place, ItemState::erased, item.terms, item.earlier};
-  if (const auto waiting = step.get(inherited_records, htxm)) return waiting->is_erased ? bare : item;
+// Finds a record of an excerpt in the successor's file.
+std::optional<std::size_t> index_at_successor(const WriteSet& step, const PatientFile& file, const TransactionHash& htxm) {
   const auto held = step.get(held_records, htxm);
-  if (!held || held->patient != patient) return item;
-  const FileRecord& record = file.at(held->place);
-  if (!record.is_for_emergencies()) return std::nullopt;
-  if (record.is_erased) return bare;
-  if (item.state != ItemState::current || (record.state == RecordState::current && !record.is_hidden)) return item;
-  bare.state = item_state(record.state);
-  bare.is_hidden = record.is_hidden;
+  return held && held->patient == file.patient() ? file.index_of(fact_number(held->place)) : std::nullopt;
+}
+
+// Returns what is left of an item, without its description, once its record may no longer be read; otherwise the item itself.
+// `record` is null if the successor's file lacks it.
+CatalogueItem item_at_successor(const WriteSet& step, const FileRecord* record, const CatalogueItem& item) {
+  CatalogueItem bare{item.place, ItemState::erased, item.terms, item.earlier};
+  if (const auto waiting = step.get(inherited_records, hash_of(*item.terms))) return waiting->is_erased ? bare : item;
+  if (record == nullptr) return item;
+  if (record->is_erased) return bare;
+  if (item.state != ItemState::current || (record->state == RecordState::current && !record->is_hidden)) return item;
+  bare.state = item_state(record->state);
+  bare.is_hidden = record->is_hidden;
   return bare;
+}
+
+// A removal is for good, so a record that only awaits its analysis stays. That analysis queues the excerpt again.
+bool is_left_out_for_certain(const FileCover& cover, std::size_t i) {
+  return !cover.records[i].is_in && !(cover.awaits_analysis && cover.records[i].held_back);
 }
 
 }  // namespace
@@ -65,22 +72,30 @@ bool has_excerpt_ended(const WriteSet& step, const ExcerptName& name, std::span<
 }
 
 bool prune_excerpt(const WriteSet& step, const Identity& self, const Identity& patient, Excerpt& excerpt) {
-  const PatientFile file(step, self, patient, PatientFile::Facts::skipped);
+  const PatientFile file(step, self, patient);
+  const FileCover cover = emergency_cover(step, file, std::nullopt);
   std::vector<CatalogueItem> items;
   std::set<TransactionHash> removed;
-  std::set<RecordPlace> missing;
+  std::set<RecordPlace> removed_places, missing;
   for (const CatalogueItem& item : excerpt.page.items.items) {
-    const auto left = item.terms ? item_at_successor(step, file, patient, item) : item;
-    if (left) items.push_back(*left);
-    if (left == item) continue;
+    const auto i = item.terms ? index_at_successor(step, file, hash_of(*item.terms)) : std::nullopt;
+    const CatalogueItem left = item.terms ? item_at_successor(step, i ? &file.records()[*i] : nullptr, item) : item;
+    const bool is_left_out = i && is_left_out_for_certain(cover, *i);
+    if (!is_left_out) items.push_back(left);
+    if (!is_left_out && left == item) continue;
     removed.insert(hash_of(*item.terms));
-    // A hidden record may come back, and a correction is not in this excerpt.
-    if (left && has_bytes_in_excerpt(item) && (left->is_hidden || left->state == ItemState::corrected)) missing.insert(item.place);
+    removed_places.insert(item.place);
+    // An erased or withdrawn record updates nothing. A hidden one may come back, and a correction is not in this excerpt.
+    if (!has_bytes_in_excerpt(item) || left.state == ItemState::erased || left.state == ItemState::withdrawn) continue;
+    missing.insert(item.place);
+    if (!is_left_out) ++excerpt.left_out;
+    if (is_left_out && cover.records[*i].held_back) ++excerpt.page.unreadable;
   }
   excerpt.page.items.items = std::move(items);
-  excerpt.left_out += static_cast<std::uint32_t>(missing.size());
   excerpt.mark_updates_by(missing);
   std::erase_if(excerpt.records.items, [&](const ExcerptRecord& record) { return removed.contains(record.head.htxm); });
+  if (auto& tags = excerpt.page.stop_tags)
+    std::erase_if(tags->medicines.items, [&](const TaggedMedicine& one) { return removed_places.contains(one.record); });
   return !removed.empty();
 }
 

@@ -17,7 +17,8 @@ namespace caduceus::roles {
 [[nodiscard]] bool has_excerpt_ended(const WriteSet& step, const ExcerptName& name, std::span<const Identity> signers,
                                      std::span<const Bytes32> named_slots);
 
-// Removes the records that are erased, hidden, excluded or replaced at the successor `self`, and returns whether there were any.
+// Removes the records that are erased, hidden, replaced or left out of emergencies at the successor `self`, and returns whether there
+// were any.
 [[nodiscard]] bool prune_excerpt(const WriteSet& step, const Identity& self, const Identity& patient, Excerpt& excerpt);
 
 }  // namespace caduceus::roles

@@ -13,6 +13,7 @@ struct InheritedExcerptsTest : testing::Test, CatalogueTables {
   Excerpt excerpt;
 
   InheritedExcerptsTest() {
+    set_stop_key();
     EXPECT_TRUE(analyse());
     excerpt = select_excerpt(step, hospital, patient).excerpt;
   }
@@ -37,6 +38,28 @@ TEST_F(InheritedExcerptsTest, AHiddenStopMarksItsMedicine) {
 TEST_F(InheritedExcerptsTest, ACorrectedStopMarksItsMedicine) {
   correct(stop, taking("Warfarin", "on-hold", tag("updates", warfarin)));
   EXPECT_EQ(marked(), std::vector{warfarin});
+}
+
+TEST_F(InheritedExcerptsTest, AnExcludedStopMarksItsMedicineAndIsNotCounted) {
+  choose(stop);
+  EXPECT_EQ(marked(), std::vector{warfarin});
+  EXPECT_EQ(excerpt.left_out + excerpt.page.unreadable, 0U);
+}
+
+TEST_F(InheritedExcerptsTest, AnExcludedMedicineTakesItsStopAndItsTagAlong) {
+  EXPECT_EQ(excerpt.page.stop_tags.value().medicines.items.size(), 1U);
+  choose(warfarin);
+  EXPECT_TRUE(marked().empty());
+  ASSERT_EQ(excerpt.records.items.size(), 1U);
+  EXPECT_EQ(excerpt.records.items[0].head.htxm, latex);
+  EXPECT_TRUE(excerpt.page.stop_tags.value().medicines.items.empty());
+}
+
+TEST_F(InheritedExcerptsTest, ARecordThatAwaitsItsAnalysisStays) {
+  step.erase(record_facts, {patient, {2, 1}});
+  choose(warfarin);
+  EXPECT_TRUE(marked().empty());
+  EXPECT_THAT(excerpt.records.items, testing::Contains(testing::Field(&ExcerptRecord::head, testing::Field(&RecordHead::htxm, latex))));
 }
 
 TEST_F(InheritedExcerptsTest, AWithdrawnStopMarksNothing) {
