@@ -162,7 +162,7 @@ TEST_F(LongFileTest, TheOutlineSaysWhatTheRecordsDoAndKeepsNothingErased) {
   for (std::size_t i = 0; i < 72; ++i)
     EXPECT_EQ(encode(std::pair(outlined.records()[i], *outlined.facts(i))), encode(std::pair(plain.records()[i], *plain.facts(i))));
   EXPECT_EQ(outlined.at({2, 1}).state, RecordState::corrected);
-  EXPECT_FALSE(outlined.at({4, 1}).is_for_emergencies());
+  EXPECT_TRUE(outlined.at({4, 1}).excluded_since);
   erase(diagnosis);
   EXPECT_TRUE(PatientFile(step, hospital, patient).at({1, 1}).is_erased);
   for (const auto& [key, value] : step.writes()) EXPECT_FALSE(value && as_text(value->expose()).find("syphilis") != std::string::npos);

@@ -39,7 +39,7 @@ TEST_F(HiddenRecordsTest, NobodyIsToldOfAnErasureUntilItIsComplete) {
   ASSERT_TRUE(hide_record(step, allergy));
   EXPECT_EQ(encode(history_of(step, patient, {})), history);
   EXPECT_TRUE(ended_rights(step, hospital, author, ended).erased.items.empty());
-  EXPECT_TRUE(PatientFile(step, hospital, patient).at({1, 1}).is_for_emergencies());
+  EXPECT_FALSE(PatientFile(step, hospital, patient).at({1, 1}).excluded_since);
   EXPECT_EQ(position_in_journal(step).queued, 0U);
   EXPECT_EQ(hide_record(step, allergy), reject(Reject::record_hidden));
 
