@@ -73,6 +73,7 @@ inline ChartInput chart_input(const std::vector<Written>& records) {
     source.name = one.hospital + ":" + std::to_string(made.sources.size());
     source.hospital = one.hospital;
     source.written = today - one_day + std::ssize(made.sources);
+    source.sequence = std::uint64_t{made.sources.size()} << 32U;
   }
   made.json_of = [records](std::size_t i) { return records[i].json; };
   made.now = today;

@@ -4,7 +4,7 @@ caduceus_library(clinical
           text/base64.h read/mentions.h select/notes_only.h read/original.h merge/patient_statements.h show/plain_names.h
           show/record_heading.h read/record_origin.h select/search.h text/search_terms.h text/typed_date.h merge/allergens.h
           merge/line_groups.h merge/links.h text/names.h read/ranges.h select/rank.h select/ranking.h merge/replaced_documents.h
-          lines/diagnoses.h merge/record_days.h merge/visits.h show/visit_rows.h
+          select/disclosure.h select/chart_facts.h lines/diagnoses.h merge/record_days.h merge/visits.h show/visit_rows.h
           merge/reports.h merge/scopes.h merge/stops.h lines/summary.h merge/chart.h text/dates.h read/dosage.h
           text/units.h read/common_tests.h lines/test_identity.h lines/series.h show/graph_points.h
           read/entry.h read/entry_reader.h text/format.h lines/merging.h read/person.h show/presentation.h
@@ -16,7 +16,7 @@ caduceus_library(clinical
           text/base64.cpp read/mentions.cpp select/notes_only.cpp read/original.cpp merge/patient_statements.cpp show/plain_names.cpp
           show/record_heading.cpp select/search.cpp text/search_terms.cpp text/typed_date.cpp merge/allergens.cpp read/elements.cpp
           merge/line_groups.cpp merge/links.cpp text/names.cpp read/ranges.cpp select/ranking.cpp merge/replaced_documents.cpp
-          lines/diagnoses.cpp merge/record_days.cpp merge/visits.cpp show/visit_rows.cpp
+          select/disclosure.cpp select/chart_facts.cpp lines/diagnoses.cpp merge/record_days.cpp merge/visits.cpp show/visit_rows.cpp
           merge/reports.cpp merge/scopes.cpp merge/stops.cpp lines/summary.cpp merge/chart.cpp text/dates.cpp
           read/document_entries.cpp read/dosage.cpp read/entry.cpp read/finding_entries.cpp text/format.cpp read/medicine_entries.cpp
           text/units.cpp read/common_tests.cpp lines/test_identity.cpp lines/series.cpp show/graph_points.cpp

@@ -139,7 +139,7 @@ TEST(forms, a_stop_is_shared_with_its_order_and_is_as_sensitive) {
   const Written order = warfarin_order("h1", "a", "2024-01-01");
   const Chart chart = chart_with_ids({order, ending_of({order}, Section::medicines), warfarin_order("h3", "b", "2026-12-27")});
   EXPECT_THAT(propose(chart, {}, {}).at(0).updated_by, Contains(1));
-  EXPECT_TRUE(propose(chart, {}, {0}).at(1).is_sensitive);
+  EXPECT_TRUE(propose(chart, {}, as_withheld({0})).at(1).is_sensitive);
 }
 
 TEST(bundle_labels, a_restricting_one_stays_on_each_record) {

@@ -256,6 +256,7 @@ clinical::Source source_of(const roles::WriteSet& step, const pat::HeldRecord& r
   source.status = pat::status_in_wallet(step, record, state);
   source.is_unconfirmed = source.status == clinical::RecordStatus::unknown;
   source.id = to_hex(record.htxm());
+  source.written_millisecond = static_cast<std::uint16_t>(notice.terms.written.value() % 1000);
   if (source.feeds_chart()) {
     for (const TransactionHash& one : revisions.earlier_versions(record.htxm())) source.earlier_ids.push_back(to_hex(one));
   }

@@ -122,6 +122,18 @@ void mark_allergens(Chart& chart) {
   }
 }
 
+Texts allergen_keys(const Entry& entry) {
+  // A document's narrative may deny what it names.
+  if (entry.kind != Kind::allergy || entry.status != Status::current || entry.is_denial || entry.is_nameless || entry.type == "Composition")
+    return {};
+  Texts keys{substance_in(entry.name.substr(0, entry.name.find(" / ")))};
+  if (keys.front().ends_with('s')) keys.front().pop_back();
+  for (const Code& code : entry.codes) {
+    if (is_specific(code)) keys.push_back(code.system + "|" + code.code);
+  }
+  return keys;
+}
+
 std::string denied_allergens(const Entry& entry) {
   if (entry.kind != Kind::allergy || !entry.is_denial || entry.is_unassessed || !entry.notes.empty() || is_rejection(entry)) return {};
   if (!is_denial_phrase(entry.name)) return {};

@@ -66,7 +66,7 @@ TEST(patient_statements, an_export_states_neither_a_name_nor_a_death) {
 TEST(patient_statements, an_export_that_repeats_a_hidden_diagnosis_is_not_proposed) {
   const std::string diagnosis = condition("'code':{'text':'HIV infection'}");
   EXPECT_TRUE(propose(of_both(diagnosis, diagnosis), {}, {}).at(1).is_proposed);
-  EXPECT_FALSE(propose(of_both(diagnosis, diagnosis), {}, {0}).at(1).is_proposed);
+  EXPECT_FALSE(propose(of_both(diagnosis, diagnosis), {}, as_withheld({0})).at(1).is_proposed);
 }
 
 TEST(patient_statements, an_error_report_is_on_its_line_or_else_heads_the_chart) {

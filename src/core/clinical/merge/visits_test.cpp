@@ -172,7 +172,7 @@ TEST(diagnoses, a_reason_is_proposed_with_the_problems_and_does_not_open_a_sensi
   const Scope problems{bit_of(Topic::problems)};
   const Chart chart = chart_from({visit_for("HIV disease", 3), diagnosis("HIV disease", 9, "problem-list-item")});
   EXPECT_TRUE(propose(chart, problems, {})[0].is_proposed);
-  EXPECT_TRUE(propose(chart, problems, {1})[0].is_sensitive);
+  EXPECT_TRUE(propose(chart, problems, as_withheld({1}))[0].is_sensitive);
   EXPECT_THAT(keywords_of(record_entries(visit_for("HIV disease", 3), Language::english, today).entries), IsEmpty());
   FactFinder finder({AnalysedRecord()}, today);
   while (!finder.is_done()) ASSERT_TRUE(finder.advance([](std::size_t) { return SecretBytes(as_bytes(visit_for("HIV disease", 3))); }));

@@ -22,7 +22,54 @@ bool only_denies(const std::string& sentence) {
   return denial != std::string::npos && is_denial_phrase(sentence.substr(denial)) && !mentions_allergy(sentence.substr(0, denial));
 }
 
+constexpr std::size_t most_run_words = 6;
+
+// Removes the first word from a text in UTF-8, and returns it. Empty at the end of the text.
+std::string_view take_word(std::string_view& text) {
+  const auto is_digit = [](unsigned char c) { return c >= '0' && c <= '9'; };
+  // The letters of other alphabets have two bytes, and the two-byte signs begin with 0xc2.
+  const auto is_letter = [](unsigned char c) { return (c >= 'a' && c <= 'z') || (c >= 0x80 && c < 0xe0 && c != 0xc2); };
+  while (!text.empty()) {
+    const auto first = static_cast<unsigned char>(text.front());
+    std::size_t size = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first == 0xc2 ? 2 : 1;
+    if (is_digit(first)) size = static_cast<std::size_t>(std::ranges::find_if_not(text, is_digit) - text.begin());
+    if (is_letter(first)) size = static_cast<std::size_t>(std::ranges::find_if_not(text, is_letter) - text.begin());
+    const std::string_view word = text.substr(0, size);
+    text.remove_prefix(word.size());
+    // These are the blocks of general, Chinese and full-width punctuation.
+    const bool is_mark = first == 0xe2 || first == 0xef || word.starts_with("\xe3\x80");
+    if (is_digit(first) || is_letter(first) || (first >= 0xe0 && !is_mark)) return word;
+  }
+  return {};
+}
+
 }  // namespace
+
+std::string name_in_words(std::string_view name) {
+  Texts words;
+  while (words.size() < most_run_words && !name.empty()) words.emplace_back(take_word(name));
+  std::erase(words, "");
+  return joined(words, " ");
+}
+
+void for_each_word_run(std::string_view text, const std::function<void(std::string_view run)>& visit) {
+  std::string window;  // the last words
+  std::vector<std::size_t> sizes;
+  for (std::string_view word = take_word(text); !word.empty(); word = take_word(text)) {
+    if (sizes.size() == most_run_words) {
+      window.erase(0, sizes.front() + 1);
+      sizes.erase(sizes.begin());
+    }
+    window.append(sizes.empty() ? "" : " ").append(word);
+    sizes.push_back(word.size());
+    std::string_view run = window;
+    for (const std::size_t size : sizes) {
+      visit(run);
+      if (word.size() > 1 && word.ends_with('s')) visit(run.substr(0, run.size() - 1));
+      run.remove_prefix(std::min(size + 1, run.size()));
+    }
+  }
+}
 
 bool has_whole_words(std::string_view text, std::string_view name) {
   if (name.empty()) return false;

@@ -1,6 +1,8 @@
 // Reads the letters that are attached to entries, and finds the names and allergies that a text mentions.
 #pragma once
 
+#include <functional>
+
 #include "core/clinical/read/entry.h"
 
 namespace caduceus::clinical {
@@ -8,6 +10,13 @@ namespace caduceus::clinical {
 // Says whether a text has a name as whole words, or its plural: "flu" is not in "fluid". Chinese has no spaces, and matches
 // anywhere. REQUIRES: both are in lower case.
 [[nodiscard]] bool has_whole_words(std::string_view text, std::string_view name);
+
+// Returns the first six words of a name, with one space between them. A number and a Chinese character each count as a word, and
+// punctuation does not count. Name tags depend on this form, so it must never change. REQUIRES: the name is in lower case.
+[[nodiscard]] std::string name_in_words(std::string_view name);
+// Visits every run of up to six words of a text, in that form. A run that ends in "s" is also visited without it, so "seizures" has the
+// name "seizure", and "hearing aid" does not have "aids". REQUIRES: the text is in lower case.
+void for_each_word_run(std::string_view text, const std::function<void(std::string_view run)>& visit);
 
 // Returns the text of the letters that are attached to an entry and its parts.
 [[nodiscard]] std::string attached_text(const Entry& entry);

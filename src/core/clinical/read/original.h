@@ -20,8 +20,8 @@ inline constexpr std::string_view unread_schedule_extension = "caduceus:cda:dose
 inline constexpr std::string_view unread_status_extension = "caduceus:hl7v2:OBX-11";
 // The bytes with which such a record begins. No bundle that was imported as FHIR does.
 inline constexpr std::string_view derived_beginning = R"({"resourceType":"Bundle","meta":{"tag":[{"system":"caduceus:derived",)";
-// The version of today's readers. Raise it whenever they would give a chart something else for the same original.
-inline constexpr int derivation_version = 4;
+// The version of today's readers. Raise it whenever the same original would give a chart, or a record's facts, something else.
+inline constexpr int derivation_version = 5;
 // The first version whose charts lack no entry. Later ones only add details, so a record of this version needs no warning.
 inline constexpr int first_whole_derivation = 2;
 // The extension of a bundle's entry that was read from an attachment. Its value is the position of what holds it.

@@ -8,6 +8,8 @@
 namespace caduceus::clinical {
 namespace {
 
+constexpr std::string_view local_key = "local|", systemic_key = "systemic|";
+
 // Splits "abacavir / lamivudine", and not "5 mg/ml" or "powder and solvent".
 Texts substances_in(std::string_view name) {
   constexpr std::size_t most = 8;
@@ -31,7 +33,7 @@ Texts substances_in(std::string_view name) {
 std::vector<Texts> ingredient_keys(const Entry& entry) {
   constexpr std::string_view uncoded = "196421000000109";  // the NHS gives it to every medicine that has no code
   if (entry.kind != Kind::medicine || entry.is_denial || entry.is_nameless) return {};
-  const std::string name = lower_case(entry.name), use = names_local_use(name + " " + entry.route) ? "local|" : "systemic|";
+  const std::string name = lower_case(entry.name), use(names_local_use(name + " " + entry.route) ? local_key : systemic_key);
   Texts substances = entry.is_named ? substances_in(name) : Texts();
   if (substances.empty()) substances.push_back(wording_key(entry.name));
   std::vector<Texts> all;
@@ -42,6 +44,22 @@ std::vector<Texts> ingredient_keys(const Entry& entry) {
     }
   }
   return all;
+}
+
+bool is_ingredient_key(std::string_view name) { return name.starts_with(local_key) || name.starts_with(systemic_key); }
+
+std::string_view mentionable_substance(std::string_view key) {
+  constexpr std::size_t shortest = 4;
+  // These are in laboratory results, diets and drips, or begin a product's name without naming its substance.
+  constexpr std::string_view everyday =
+      "|potassium|sodium|calcium|magnesium|potassium chloride|sodium chloride|sodium bicarbonate|glucose|dextrose|iron|zinc|phosphate|"
+      "albumin|urea|folate|vitamin|vitamin b|vitamin d|oxygen|water|saline|alcohol|caffeine|blood|plasma|platelet|platelets|normal|"
+      "sterile|human|fresh|packed|compound|extended|daily|nasal|cough|cold|pain|sleep|fish|medication|medicine|tablet|patient|other|unknown|"
+      "葡萄糖|氯化钠|氯化钾|维生素|生理盐|白蛋白|血小板|红细胞|氧气|";
+  if (!is_ingredient_key(key)) return {};
+  const std::string_view substance = key.substr(key.find('|') + 1);
+  if (substance.size() < shortest || substance.find('|') != std::string_view::npos) return {};
+  return everyday.find("|" + std::string(substance) + "|") == std::string_view::npos ? substance : std::string_view();
 }
 
 }  // namespace caduceus::clinical

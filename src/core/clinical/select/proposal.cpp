@@ -1,11 +1,10 @@
 #include "core/clinical/select/proposal.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "core/clinical/merge/updates.h"
-#include "core/clinical/read/mentions.h"
+#include "core/clinical/select/ingredients.h"
 #include "core/clinical/show/presentation.h"
 
 namespace caduceus::clinical {
@@ -13,16 +12,17 @@ namespace {
 
 class Proposer {
  public:
-  Proposer(const Chart& chart, const Scope& scope) : chart_(chart), scope_(scope), all_(chart.sources.size()) {}
+  Proposer(const Chart& chart, const ChartFacts& facts, const Scope& scope)
+      : chart_(chart), facts_(facts), scope_(scope), all_(chart.sources.size()) {}
 
-  std::vector<SourceProposal> propose(const std::set<std::size_t>& sensitive) {
+  std::vector<SourceProposal> propose(const Standings& standings) {
     std::vector<std::vector<std::size_t>> entries(all_.size());
     for (std::size_t i = 0; i < chart_.entries.size(); ++i) {
       if (at(i).kind <= Kind::other) entries[at(i).source].push_back(i);
     }
     for (std::size_t source = 0; source < all_.size(); ++source) describe(source, entries[source]);
     name_disclosures();
-    mark_sensitive(sensitive);
+    judge(standings);
     for (const EntryUpdate& update : entry_updates(chart_)) all_[at(update.entry).source].updated_by.insert(at(update.by).source);
     choose();
     return std::move(all_);
@@ -30,10 +30,6 @@ class Proposer {
 
  private:
   [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
-  // The reader may have written a guess, so their own records neither make a problem known nor are judged by what is hidden.
-  [[nodiscard]] bool is_own(std::size_t source) const { return chart_.sources[source].is_own; }
-  // An export repeats a diagnosis without its label.
-  [[nodiscard]] bool can_open_problem(const Entry& entry) const { return !entry.is_from_patient && !is_own(entry.source); }
   [[nodiscard]] bool wants(Topic topic) const { return (scope_.topics & bit_of(topic)) != 0; }
   [[nodiscard]] bool overlaps(const std::string& first, const std::string& last) const {
     return first.substr(0, scope_.to.size()) <= scope_.to && last >= scope_.from.substr(0, last.size());
@@ -94,16 +90,11 @@ class Proposer {
   }
 
   void name_disclosures() {
-    std::map<std::string, std::string> problems;  // their names, by the same in lower case
-    const Texts words = words_by_source(chart_);
-    for (const Entry& entry : chart_.entries) {
-      if (std::string key = diagnosis_of(entry); !key.empty()) problems.emplace(std::move(key), without_tag(entry.name));
-      for (const std::string& name : indications_of(entry)) problems.emplace(lower_case(name), name);
+    for (const Entry& entry : chart_.entries)
       all_[entry.source].has_text = all_[entry.source].has_text || entry.has_unread_text || !entry.notes.empty();
-    }
     for (std::size_t source = 0; source < all_.size(); ++source) {
-      for (const auto& [key, name] : problems) {
-        if (has_whole_words(words[source], key)) all_[source].problems.push_back(name);
+      for (const RecordFacts::Name& name : facts_.of(source).mentions.items) {
+        if (!is_ingredient_key(name.value)) all_[source].problems.push_back(facts_.shown(name));
       }
     }
     for (const Section section : {Section::alerts, Section::implants, Section::allergies, Section::medicines}) {
@@ -117,58 +108,14 @@ class Proposer {
     }
   }
 
-  // Returns, in lower case, the problems that only sensitive records diagnose.
-  [[nodiscard]] std::set<std::string> hidden_problems() const {
-    std::set<std::string> hidden, open;
-    for (const Entry& entry : chart_.entries) {
-      if (!can_open_problem(entry) && !all_[entry.source].is_sensitive) continue;
-      if (entry.kind == Kind::problem && !is_visit_reason(entry))
-        (all_[entry.source].is_sensitive ? hidden : open).insert(lower_case(without_tag(entry.name)));
-    }
-    std::erase_if(hidden, [&](const std::string& name) { return open.contains(name); });
-    return hidden;
-  }
-
-  // Returns the reasons that sensitive records give, and that no record diagnoses.
-  [[nodiscard]] std::set<std::string> hidden_indications() const {
-    std::set<std::string> hidden;
-    for (const Entry& entry : chart_.entries) {
-      for (const std::string& name : all_[entry.source].is_sensitive ? indications_of(entry) : Texts()) hidden.insert(lower_case(name));
-    }
-    for (const Entry& entry : chart_.entries) {
-      if (can_open_problem(entry)) hidden.erase(diagnosis_of(entry));
-    }
-    return hidden;
-  }
-
-  // The record that stops a medicine names it, too.
-  void mark_sensitive(const std::set<std::size_t>& sensitive) {
-    std::set<std::string> ids;
-    const auto mark = [&](std::size_t source) {
-      all_[source].is_sensitive = true;
-      ids.insert(chart_.sources[source].id);
-    };
-    for (const std::size_t source : sensitive) mark(source);
-    const auto is_marked = [&](const std::string& handle) { return !handle.empty() && ids.contains(handle.substr(0, handle.find('/'))); };
-    const auto mark_updates = [&] {
-      for (const Entry& entry : chart_.entries) {
-        if (is_own(entry.source)) continue;
-        if (is_marked(entry.lineage.updates) || std::ranges::any_of(entry.lineage.ends, is_marked)) mark(entry.source);
-      }
-    };
-    mark_updates();  // Otherwise the record that resolves a hidden problem would count as its open diagnosis.
-    const std::set<std::string> hidden = hidden_problems(), indications = hidden_indications();
+  void judge(const Standings& standings) {
+    const DisclosureJudge judged(facts_.judged(standings), {.looks_back = true});
     for (std::size_t source = 0; source < all_.size(); ++source) {
       SourceProposal& one = all_[source];
-      if (one.is_sensitive || is_own(source)) continue;
-      one.hidden_problems = one.problems;
-      const bool is_urgent = (one.topics & urgent_topics) != 0;
-      std::erase_if(one.hidden_problems, [&](const std::string& name) {
-        return !hidden.contains(lower_case(name)) && (is_urgent || !indications.contains(lower_case(name)));
-      });
-      if (!one.hidden_problems.empty()) mark(source);
+      one.disclosure = judged.verdict(source);
+      one.is_sensitive = !one.disclosure.passes();
+      if (!one.disclosure.is_withheld) one.hidden_names = facts_.shown(one.disclosure.names);
     }
-    mark_updates();
   }
 
   void choose() {
@@ -185,40 +132,19 @@ class Proposer {
   }
 
   const Chart& chart_;
+  const ChartFacts& facts_;
   const Scope& scope_;
   std::vector<SourceProposal> all_;
 };
 
 }  // namespace
 
-std::vector<SourceProposal> propose(const Chart& chart, const Scope& scope, const std::set<std::size_t>& sensitive) {
-  return Proposer(chart, scope).propose(sensitive);
+std::vector<SourceProposal> propose(const Chart& chart, const ChartFacts& facts, const Scope& scope, const Standings& standings) {
+  return Proposer(chart, facts, scope).propose(standings);
 }
 
-Topics topics_answered_by(const Entry& entry) {
-  if (entry.kind == Kind::alert && std::ranges::count(entry.codes, gap_alert_system, &Code::system) > 0) return all_topics;
-  const auto is_alarming = [](const Entry& one) { return is_critical(one.flag); };
-  Topics topics = bit_of(topic_of(entry));
-  if (entry.status == Status::forbidden || is_active_order(entry)) topics |= bit_of(Topic::alerts);
-  if (is_alarming(entry) || std::ranges::any_of(entry.parts, is_alarming)) topics |= bit_of(Topic::results);
-  return topics;
-}
-
-std::string diagnosis_of(const Entry& entry) {
-  const bool is_diagnosis = entry.kind == Kind::problem && !entry.is_denial && !entry.is_nameless && !is_visit_reason(entry);
-  return is_diagnosis ? lower_case(without_tag(entry.name)) : std::string();
-}
-
-Texts indications_of(const Entry& entry) {
-  Texts all;
-  for (const std::string& one : entry.indications) all.push_back(without_tag(one));
-  std::erase_if(all, [](const std::string& name) {
-    return name.size() < 2 || is_among(lower_case(name), {"follow-up",    "follow up", "check-up",    "checkup",   "review", "routine",
-                                                          "consultation", "screening", "prophylaxis", "treatment", "pain",   "fever",
-                                                          "nausea",       "infection", "other",       "unknown",   "none",   "复诊",
-                                                          "复查",         "随访",      "体检",        "疼痛",      "发热",   "感染"});
-  });
-  return all;
+std::vector<SourceProposal> propose(const Chart& chart, const Scope& scope, const Standings& standings) {
+  return propose(chart, ChartFacts(chart), scope, standings);
 }
 
 }  // namespace caduceus::clinical

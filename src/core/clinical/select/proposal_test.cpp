@@ -8,7 +8,7 @@ namespace {
 // Returns "x" for each record that is proposed, and "-" for each other one.
 std::string ticks(const std::vector<Written>& records, const Scope& scope, const std::set<std::size_t>& sensitive = {}) {
   std::string all;
-  for (const SourceProposal& one : propose(chart_from(records), scope, sensitive)) all += one.is_proposed ? "x" : "-";
+  for (const SourceProposal& one : propose(chart_from(records), scope, as_withheld(sensitive))) all += one.is_proposed ? "x" : "-";
   return all;
 }
 std::string warfarin_in(const std::string& year, const std::string& state) {
@@ -34,7 +34,7 @@ TEST(proposal, an_ending_comes_along_unless_it_is_sensitive) {
                                        {warfarin_in("2020", "stopped"), hospital}};
     EXPECT_EQ(ticks(records, {bit_of(Topic::results)}), "xx");
     EXPECT_EQ(ticks(records, {}, {1}), "x-");
-    EXPECT_THAT(propose(chart_from(records), {}, {1})[0].updated_by, testing::ElementsAre(1));
+    EXPECT_THAT(propose(chart_from(records), {}, as_withheld({1}))[0].updated_by, testing::ElementsAre(1));
   }
 }
 
@@ -82,7 +82,7 @@ TEST(proposal, the_directions_of_a_medicine_disclose_the_condition_that_they_nam
   const Chart chart = chart_from({condition("'code':{'text':'Depression'}"),
                                   medicine("Statement", "Sertraline", "'status':'active','dosage':[{'text':'50 mg for depression'}]")});
   EXPECT_THAT(propose(chart, {}, {})[1].problems, testing::ElementsAre("Depression"));
-  const SourceProposal beside_a_hidden_diagnosis = propose(chart, {}, {0})[1];
+  const SourceProposal beside_a_hidden_diagnosis = propose(chart, {}, as_withheld({0}))[1];
   EXPECT_FALSE(beside_a_hidden_diagnosis.is_proposed);
   EXPECT_THAT(beside_a_hidden_diagnosis.dangers, testing::ElementsAre("Sertraline"));
 }
@@ -103,7 +103,7 @@ TEST(proposal, the_readers_own_records_answer_no_guess_and_free_no_other_record)
     Chart chart = chart_from({secret, taken_for("HIV"), taken_for("HIV"), taken_for("Hepatitis C"), condition("'code':{'text':'HIV'}")});
     for (std::size_t own = 2; own < chart.sources.size(); ++own) chart.sources[own].is_own = true;
     std::string ticked;
-    for (const SourceProposal& one : propose(chart, {}, {0})) ticked += one.is_proposed ? "x" : "-";
+    for (const SourceProposal& one : propose(chart, {}, as_withheld({0}))) ticked += one.is_proposed ? "x" : "-";
     EXPECT_EQ(ticked, "--xxx") << secret;
   }
 }
@@ -113,7 +113,7 @@ TEST(proposal, resolving_a_hidden_condition_does_not_open_it) {
                                     condition("'code':{'text':'Syphilis'},'meta':{'tag':[{'system':'caduceus:ends','code':'a/0'}]}"),
                                     medicine("Statement", "Penicillin", "'dosage':[{'text':'for syphilis'}]")});
   records.sources[0].id = "a";
-  EXPECT_TRUE(propose(chart_of(records), {}, {0})[2].is_sensitive);
+  EXPECT_TRUE(propose(chart_of(records), {}, as_withheld({0}))[2].is_sensitive);
 }
 
 TEST(proposal, a_hidden_condition_is_found_as_whole_words_and_in_letters) {
@@ -121,11 +121,11 @@ TEST(proposal, a_hidden_condition_is_found_as_whole_words_and_in_letters) {
   Chart chart = chart_from({bundle({condition("'code':{'text':'HIV'}"), condition("'code':{'text':'抑郁症'}")}),
                             taken_for("for hives or shivering"), taken_for("因HIV感染"), taken_for("用于抑郁症治疗"), sodium_on("2020")});
   chart.sources[4].letters = "Shivers. Known to be HIV-positive.";
-  const auto all = propose(chart, {}, {0});
-  EXPECT_THAT(all[0].hidden_problems, IsEmpty());
+  const auto all = propose(chart, {}, as_withheld({0}));
+  EXPECT_THAT(all[0].hidden_names, IsEmpty());
   EXPECT_FALSE(all[1].is_sensitive);
-  EXPECT_THAT(all[2].hidden_problems, ElementsAre("HIV"));
-  EXPECT_THAT(all[3].hidden_problems, ElementsAre("抑郁症"));
+  EXPECT_THAT(all[2].hidden_names, ElementsAre("HIV"));
+  EXPECT_THAT(all[3].hidden_names, ElementsAre("抑郁症"));
   EXPECT_TRUE(all[4].is_sensitive);
   EXPECT_EQ(all[4].topics, bit_of(Topic::results));
 }

@@ -7,11 +7,15 @@
 
 #include "core/base/shown_text.h"
 #include "core/clinical/lines/diagnoses.h"
+#include "core/clinical/merge/allergens.h"
 #include "core/clinical/merge/patient_statements.h"
+#include "core/clinical/merge/record_days.h"
+#include "core/clinical/merge/stops.h"
 #include "core/clinical/read/mentions.h"
+#include "core/clinical/read/security_labels.h"
 #include "core/clinical/select/ingredients.h"
-#include "core/clinical/select/proposal.h"
 #include "core/clinical/show/presentation.h"
+#include "core/clinical/text/names.h"
 #include "core/clinical/text/rtf.h"
 
 namespace caduceus::clinical {
@@ -77,16 +81,25 @@ void add_ingredients(const Entry& entry, RecordFacts& facts) {
     one.is_given = entry.status == Status::current || entry.status == Status::planned || entry.status == Status::past;
     for (const std::string& key : keys) one.keys.items.push_back({key});
     sort_uniquely(one.keys.items);
+    facts.ingredient_positions.items.push_back(static_cast<std::uint32_t>(entry.position));
   }
 }
 
-RecordFacts facts_of_entries(const Chart& record) {
+void add_allergy(const Entry& entry, RecordFacts& facts) {
+  RecordFacts::Names keys;
+  for (std::string& key : allergen_keys(entry)) keys.items.push_back({std::move(key)});
+  sort_uniquely(keys.items);
+  if (!keys.items.empty()) facts.allergies.items.push_back(std::move(keys));
+}
+
+RecordFacts facts_of_entries(std::span<const Entry> entries, Content content) {
   RecordFacts facts;
-  for (const Entry& entry : record.entries) {
+  for (const Entry& entry : entries) {
     for (const std::string& name : indications_of(entry)) facts.indications.items.push_back({lower_case(name)});
     if (entry.kind > Kind::other) continue;
     facts.topics |= topics_answered_by(entry);
     add_ingredients(entry, facts);
+    add_allergy(entry, facts);
     if (const auto date = date_of_recording(entry))
       facts.recorded = std::max(facts.recorded.value_or(0), static_cast<std::uint64_t>(std::max<Seconds>(*date, 0)));
     if (std::string name = diagnosis_of(entry); !name.empty()) facts.diagnoses.items.push_back({std::move(name)});
@@ -96,13 +109,99 @@ RecordFacts facts_of_entries(const Chart& record) {
   sort_uniquely(facts.diagnoses.items);
   sort_uniquely(facts.indications.items);
   sort_uniquely(facts.ends.items);
-  const Content content = record.sources.front().content;
   facts.is_unreadable = content == Content::unreadable;
   if (facts.topics == 0 && content <= Content::document) facts.topics = bit_of(content == Content::fhir ? Topic::other : Topic::documents);
   return facts;
 }
 
+// Notes the entries that a record names by tags. A tag counts whatever has become of the record that it names.
+void follow_tags(RecordFacts& facts, std::uint64_t own_number, std::span<const Entry> entries,
+                 const std::function<std::optional<std::uint64_t>(const std::string& id)>& number_of) {
+  const auto follow = [&](const std::string& handle, bool ends) {
+    const auto target = number_of(handle.substr(0, handle.find('/')));
+    if (!target) return target;
+    const std::string_view number = std::string_view(handle).substr(handle.find('/') + 1);
+    std::uint32_t position = RecordUpdate::no_position;
+    std::from_chars(number.data(), number.data() + number.size(), position);
+    facts.updates.items.push_back({*target, position, own_number, UpdateKind::tag});
+    if (ends) facts.endings.items.push_back(facts.updates.items.back());
+    return target;
+  };
+  std::vector<std::uint64_t>& earlier = facts.version_of.items;
+  bool has_other = false;
+  for (const Entry& entry : entries) {
+    for (const std::string& handle : entry.lineage.ends) follow(handle, true);
+    const auto target = follow(entry.lineage.updates, false);
+    if (target) earlier.push_back(*target);
+    has_other = has_other || (!target && entry.kind <= Kind::panel && entry.is_whole_resource);
+  }
+  if (has_other) earlier.clear();
+  sort_uniquely(earlier);
+}
+
+// The end of a stay or a list also ends entries, but it is no stop of one of them.
+bool is_ending_update(const Chart& chart, const EntryUpdate& update) {
+  const Entry &entry = chart.entries[update.entry], &by = chart.entries[update.by];
+  return update.kind == UpdateKind::tag || (is_lasting(by) && is_ending(by) && !entry.is_denial && !is_ending(entry));
+}
+
+using SoughtNames = std::map<RecordFacts::Name, std::string>;
+
+void add_sought_names(SoughtNames& sought, const RecordFacts& facts) {
+  for (const RecordFacts::Names* const names : {&facts.diagnoses, &facts.indications}) {
+    for (const RecordFacts::Name& name : names->items) sought.try_emplace(name, name.value);
+  }
+  for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
+    for (const RecordFacts::Name& key : one.keys.items) {
+      if (!sought.contains(key)) sought.emplace(key, mentionable_substance(key.value));
+    }
+  }
+}
+
+// A substance that the record itself prescribes or stops is no mention, because its keys tell a cream from a tablet.
+void add_mentions(RecordFacts& facts, std::string_view words, const SoughtNames& sought) {
+  std::set<std::string_view> own;
+  for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
+    for (const RecordFacts::Name& key : one.keys.items) own.insert(sought.at(key));
+  }
+  for (const auto& [name, text] : sought) {
+    if (has_whole_words(words, text) && (!is_ingredient_key(name.value) || !own.contains(text))) facts.mentions.items.push_back(name);
+  }
+  if (!facts.version_of.items.empty()) facts.new_mentions = facts.mentions;
+}
+
+// An earlier version may be older than a diagnosis, so its own mentions do not tell what is new.
+void drop_old_mentions(RecordFacts& facts, std::string_view earlier_words, const SoughtNames& sought) {
+  std::erase_if(facts.new_mentions.items, [&](const RecordFacts::Name& name) { return has_whole_words(earlier_words, sought.at(name)); });
+}
+
 }  // namespace
+
+Topics topics_answered_by(const Entry& entry) {
+  if (entry.kind == Kind::alert && std::ranges::count(entry.codes, gap_alert_system, &Code::system) > 0) return all_topics;
+  const auto is_alarming = [](const Entry& one) { return is_critical(one.flag); };
+  Topics topics = bit_of(topic_of(entry));
+  if (entry.status == Status::forbidden || is_active_order(entry)) topics |= bit_of(Topic::alerts);
+  if (is_alarming(entry) || std::ranges::any_of(entry.parts, is_alarming)) topics |= bit_of(Topic::results);
+  return topics;
+}
+
+std::string diagnosis_of(const Entry& entry) {
+  const bool is_diagnosis = entry.kind == Kind::problem && !entry.is_denial && !entry.is_nameless && !is_visit_reason(entry);
+  return is_diagnosis ? lower_case(without_tag(entry.name)) : std::string();
+}
+
+Texts indications_of(const Entry& entry) {
+  Texts all;
+  for (const std::string& one : entry.indications) all.push_back(without_tag(one));
+  std::erase_if(all, [](const std::string& name) {
+    return name.size() < 2 || is_among(lower_case(name), {"follow-up",    "follow up", "check-up",    "checkup",   "review", "routine",
+                                                          "consultation", "screening", "prophylaxis", "treatment", "pain",   "fever",
+                                                          "nausea",       "infection", "other",       "unknown",   "none",   "复诊",
+                                                          "复查",         "随访",      "体检",        "疼痛",      "发热",   "感染"});
+  });
+  return all;
+}
 
 bool has_allergy_or_alert(const RecordFacts& facts) {
   return (facts.topics & urgent_topics) != 0 &&
@@ -112,6 +211,7 @@ bool has_allergy_or_alert(const RecordFacts& facts) {
 void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts) {
   names.insert(facts.mentions.items.begin(), facts.mentions.items.end());
   for (const RecordFacts::Ingredient& one : facts.ingredients.items) names.insert(one.keys.items.begin(), one.keys.items.end());
+  for (const RecordFacts::Names& keys : facts.allergies.items) names.insert(keys.items.begin(), keys.items.end());
 }
 
 RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::Name>& still_named) {
@@ -122,6 +222,7 @@ RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::
   RecordFacts left;
   left.is_labelled = facts.is_labelled;
   left.updates = facts.updates;
+  left.endings = facts.endings;
   left.diagnoses = remaining(facts.diagnoses);
   left.indications = remaining(facts.indications);
   left.mentions = remaining(facts.mentions);
@@ -129,14 +230,55 @@ RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::
   for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
     if (auto keys = remaining(one.keys); !keys.items.empty()) left.ingredients.items.push_back({std::move(keys), one.is_given});
   }
+  for (const RecordFacts::Names& allergy : facts.allergies.items) {
+    if (auto keys = remaining(allergy); !keys.items.empty()) left.allergies.items.push_back(std::move(keys));
+  }
   return left;
+}
+
+std::vector<RecordFacts> facts_of_sources(const Chart& chart) {
+  // A chart lacks the records that were corrected, so a tag that names one of them counts for its correction.
+  std::map<std::string, std::uint64_t> by_id;
+  for (std::size_t i = 0; i < chart.sources.size(); ++i) {
+    if (!chart.sources[i].feeds_chart() || chart.sources[i].id.empty()) continue;
+    by_id.emplace(chart.sources[i].id, i);
+    for (const std::string& id : chart.sources[i].earlier_ids) by_id.emplace(id, i);
+  }
+  const auto number_of = [&](const std::string& id) { return by_id.contains(id) ? std::optional(by_id.at(id)) : std::nullopt; };
+  const auto entries = entries_by_source(chart);
+  auto ranked = ranked_entries(chart);
+  std::vector<RecordFacts> all;
+  all.reserve(entries.size());
+  SoughtNames sought;
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    RecordFacts& facts = all.emplace_back(facts_of_entries(entries[i], chart.sources[i].content));
+    facts.ranked.items = std::move(ranked[i]);
+    follow_tags(facts, i, entries[i], number_of);
+    add_sought_names(sought, facts);
+  }
+  const Texts words = words_by_source(chart);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    add_mentions(all[i], words[i], sought);
+    for (const std::uint64_t earlier : all[i].version_of.items) drop_old_mentions(all[i], words[static_cast<std::size_t>(earlier)], sought);
+  }
+  for (const EntryUpdate& update : entry_updates(chart)) {
+    const Entry& entry = chart.entries[update.entry];
+    const std::size_t by = chart.entries[update.by].source;
+    all[by].updates.items.push_back({entry.source, static_cast<std::uint32_t>(entry.position), by, update.kind});
+    if (is_ending_update(chart, update)) all[by].endings.items.push_back(all[by].updates.items.back());
+  }
+  return all;
+}
+
+std::string words_of_record(const AnalysedRecord& record, std::string_view bytes, Seconds now) {
+  return std::move(words_by_source(read_alone(record, bytes, now)).front());
 }
 
 FactFinder::FactFinder(std::vector<AnalysedRecord> records, Seconds now) : records_(std::move(records)), now_(now) {
   for (std::size_t i = records_.size(); i-- > 0;) {
     by_id_.emplace(records_[i].source.id, i);
     if (records_[i].facts) {
-      add_problems(facts(i));
+      add_sought_names(sought_, facts(i));
       continue;
     }
     const bool is_other_batch = undescribed_.empty() || records_[undescribed_.back()].batch != records_[i].batch;
@@ -169,8 +311,8 @@ Checked<void> FactFinder::advance(const Read& read) {
   return {};
 }
 
-std::optional<std::size_t> FactFinder::named(const std::string& handle) const {
-  const auto found = by_id_.find(handle.substr(0, handle.find('/')));
+std::optional<std::size_t> FactFinder::named(const std::string& id) const {
+  const auto found = by_id_.find(id);
   return found == by_id_.end() ? std::nullopt : std::optional(found->second);
 }
 
@@ -185,61 +327,31 @@ Texts FactFinder::earlier_ids(std::size_t i) const {
 Checked<void> FactFinder::describe(std::size_t i, const Read& read) {
   TRY(const SecretBytes bytes, read(i));
   const Chart record = read_alone(records_[i], as_text(bytes.expose()), now_);
-  RecordFacts& found = records_[i].facts.emplace(facts_of_entries(record));
+  RecordFacts& found = records_[i].facts.emplace(facts_of_entries(record.entries, record.sources.front().content));
   found.is_labelled = record.sources.front().content == Content::fhir && is_sensitive_record(as_text(bytes.expose()));
   const UpdateKeys keys = update_keys(record);
   found.offers = hashed_keys(keys.offers);
   found.seeks = hashed_keys(keys.seeks);
   found.ranked.items = std::move(ranked_entries(record).front());
-  follow_tags(i, record);
-  add_problems(found);
+  follow_tags(found, sequence(i), record.entries, [&](const std::string& id) {
+    const auto target = named(id);
+    return target ? std::optional(sequence(*target)) : std::nullopt;
+  });
+  if (const auto replaced = named(records_[i].replaces)) found.version_of.items.assign(1, sequence(*replaced));
+  add_sought_names(sought_, found);
   words_[i] = std::move(words_by_source(record).front());
   return {};
-}
-
-void FactFinder::add_problems(const RecordFacts& found) {
-  problems_.insert(found.diagnoses.items.begin(), found.diagnoses.items.end());
-  problems_.insert(found.indications.items.begin(), found.indications.items.end());
-}
-
-// A tag counts whatever has become of the record that it names.
-void FactFinder::follow_tags(std::size_t i, const Chart& record) {
-  const auto follow = [&](const std::string& handle) {
-    const auto target = named(handle);
-    const std::string_view number = std::string_view(handle).substr(handle.find('/') + 1);
-    std::uint32_t position = RecordUpdate::no_position;
-    std::from_chars(number.data(), number.data() + number.size(), position);
-    if (target) facts(i).updates.items.push_back({sequence(*target), position, sequence(i), UpdateKind::tag});
-    return target;
-  };
-  std::vector<std::uint64_t>& earlier = facts(i).version_of.items;
-  bool has_other = false;
-  for (const Entry& entry : record.entries) {
-    for (const std::string& handle : entry.lineage.ends) follow(handle);
-    const auto target = follow(entry.lineage.updates);
-    if (target) earlier.push_back(sequence(*target));
-    has_other = has_other || (!target && entry.kind <= Kind::panel && entry.is_whole_resource);
-  }
-  if (has_other) earlier.clear();
-  if (const auto replaced = named(records_[i].replaces)) earlier.assign(1, sequence(*replaced));
-  sort_uniquely(earlier);
 }
 
 Checked<void> FactFinder::find_mentions(const Read& read) {
   for (const auto& [i, words] : std::exchange(words_, {})) {
     RecordFacts& found = facts(i);
-    for (const RecordFacts::Name& name : problems_) {
-      if (!has_whole_words(words, name.value)) continue;
-      found.mentions.items.push_back(name);
-      if (!found.version_of.items.empty()) found.new_mentions.items.push_back(name);
-    }
+    add_mentions(found, words, sought_);
     for (const std::uint64_t number : found.version_of.items) {
       if (found.new_mentions.items.empty()) break;
-      // The earlier version may be older than the diagnosis, so its own mentions do not tell.
       const auto earlier = std::ranges::lower_bound(records_, number, {}, [](const AnalysedRecord& one) { return one.source.sequence; });
       TRY(const SecretBytes bytes, read(static_cast<std::size_t>(earlier - records_.begin())));
-      const Texts said = words_by_source(read_alone(*earlier, as_text(bytes.expose()), now_));
-      std::erase_if(found.new_mentions.items, [&](const RecordFacts::Name& name) { return has_whole_words(said.front(), name.value); });
+      drop_old_mentions(found, words_of_record(*earlier, as_text(bytes.expose()), now_), sought_);
     }
   }
   return {};
@@ -303,10 +415,14 @@ Checked<void> FactFinder::find_updates(const Indexes& round, const Read& read) {
   for (const EntryUpdate& update : entry_updates(chart)) {
     const Entry& entry = chart.entries[update.entry];
     const std::size_t record = compared[entry.source], by = compared[chart.entries[update.by].source], later = std::max(record, by);
-    if (later >= first)
-      facts(later).updates.items.push_back({sequence(record), static_cast<std::uint32_t>(entry.position), sequence(by), update.kind});
+    const RecordUpdate found{sequence(record), static_cast<std::uint32_t>(entry.position), sequence(by), update.kind};
+    if (later >= first) facts(later).updates.items.push_back(found);
+    if (by >= first && is_ending_update(chart, update)) facts(by).endings.items.push_back(found);
   }
-  for (const std::size_t i : round) sort_uniquely(facts(i).updates.items);
+  for (const std::size_t i : round) {
+    sort_uniquely(facts(i).updates.items);
+    sort_uniquely(facts(i).endings.items);
+  }
   return {};
 }
 

@@ -1,5 +1,5 @@
 // Works out what a hospital needs to know of each record to decide which grants cover it, and to rank it (docs/protocol.md §17).
-// It uses the rules of the wallet's proposal. A record's facts depend on no grant and on no later batch, so they are found once.
+// A record's facts depend on no grant and on no later batch, so they are found once. A wallet makes the same facts from its chart.
 #pragma once
 
 #include <map>
@@ -12,6 +12,15 @@
 #include "core/clinical/select/ranking.h"
 
 namespace caduceus::clinical {
+
+// Returns the topics for which an entry's record is proposed.
+[[nodiscard]] Topics topics_answered_by(const Entry& entry);
+// Returns, in lower case, the name of the problem that an entry diagnoses. Empty for any other entry, and for the reason of a visit:
+// senders copy that from a diagnosis without its label, so it must not count as an open diagnosis.
+[[nodiscard]] std::string diagnosis_of(const Entry& entry);
+// Returns the problems that an entry gives as its reason. Everyday reasons, such as "follow-up", are none.
+[[nodiscard]] Texts indications_of(const Entry& entry);
+inline constexpr Topics urgent_topics = bit_of(Topic::allergies) | bit_of(Topic::alerts);
 
 // Records are named by Source::sequence.
 struct RecordUpdate {
@@ -44,7 +53,7 @@ struct RecordFacts {
   Names diagnoses{};
   Names indications{};
   List<Ingredient, UINT32_MAX> ingredients{};
-  Names mentions{};      // of the diagnoses and indications of its own batch or an earlier one
+  Names mentions{};      // of the diagnoses, indications and other medicines (by their keys) of its own batch or an earlier one
   Names new_mentions{};  // those that the records of `version_of` lack
   Names ends{};          // the codes of its ending_tags and identity_tags
   List<std::uint64_t, UINT32_MAX> version_of{};  // what it replaces; or what it updates by tags, if it holds nothing else
@@ -52,21 +61,28 @@ struct RecordFacts {
   Keys offers{}, seeks{};
   List<RankedEntry, UINT32_MAX> ranked{};
   std::uint32_t derivation = derivation_version;  // by which the record was read
+  List<Names, UINT32_MAX> allergies{};        // allergen_keys()
+  List<RecordUpdate, UINT32_MAX> endings{};   // the updates by which it ends an entry that was in force
+  List<std::uint32_t, UINT32_MAX> ingredient_positions{};  // the Entry::position of each of the ingredients; empty after an erasure
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_unreadable, self.is_labelled, self.topics, self.recorded, self.diagnoses, self.indications, self.ingredients,
                  self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks, self.ranked,
-                 self.derivation);
+                 self.derivation, self.allergies, self.endings, self.ingredient_positions);
   }
 };
 
 // Says whether a record has one of the urgent_topics by more than an unclassified order, which may be a test for a withheld illness.
 [[nodiscard]] bool has_allergy_or_alert(const RecordFacts& facts);
-// Adds the problems and ingredients that a record names.
+// Adds the problems, ingredients and allergens that a record names.
 void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts);
-// Returns what keeps other records held back once this one is erased: its label, its links, and those of its problems and
-// ingredients that are `still_named` by other records.
+// Returns what keeps other records held back once this one is erased: its label, its links, and those of its problems,
+// ingredients and allergens that are `still_named` by other records.
 [[nodiscard]] RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::Name>& still_named);
+
+// Returns the facts of each of a chart's sources, which they name by its index. Their mentions are of all the chart's names. A chart does
+// not say whether a record is labelled, and these facts lack `offers` and `seeks`.
+[[nodiscard]] std::vector<RecordFacts> facts_of_sources(const Chart& chart);
 
 struct AnalysedRecord {
   Source source{};
@@ -75,6 +91,9 @@ struct AnalysedRecord {
   std::string replaces{};  // the id of the record that it corrects or withdraws
   std::optional<RecordFacts> facts{};
 };
+
+// Returns, in lower case, the words in which a record's mentions are found.
+[[nodiscard]] std::string words_of_record(const AnalysedRecord& record, std::string_view bytes, Seconds now);
 
 // Finds the facts that one patient's records lack, in short steps. It reads each such record, and of the others only
 // those that share a key with one.
@@ -98,11 +117,9 @@ class FactFinder {
 
   [[nodiscard]] RecordFacts& facts(std::size_t i) { return *records_[i].facts; }
   [[nodiscard]] std::uint64_t sequence(std::size_t i) const { return records_[i].source.sequence; }
-  [[nodiscard]] std::optional<std::size_t> named(const std::string& handle) const;
+  [[nodiscard]] std::optional<std::size_t> named(const std::string& id) const;
   [[nodiscard]] Texts earlier_ids(std::size_t i) const;
   [[nodiscard]] Checked<void> describe(std::size_t i, const Read& read);
-  void add_problems(const RecordFacts& found);
-  void follow_tags(std::size_t i, const Chart& record);
   [[nodiscard]] Checked<void> find_mentions(const Read& read);
   // Returns those of `among` that share a key with another record in `of`.
   [[nodiscard]] Indexes partners(const Indexes& of, const Indexes& among) const;
@@ -117,7 +134,7 @@ class FactFinder {
   std::vector<Indexes> rounds_;  // likewise; the records of a round are charted together
   Indexes candidates_;           // that some round may compare
   std::map<std::size_t, std::size_t> replaced_by_;  // the first record to correct or withdraw each
-  std::set<RecordFacts::Name> problems_;  // all diagnoses and indications so far
+  std::map<RecordFacts::Name, std::string> sought_;  // all names so far, each with the words that mention it
   std::map<std::size_t, std::string> words_;  // of the batch that is being described
   std::map<std::size_t, RecordEntries> entries_;
 };

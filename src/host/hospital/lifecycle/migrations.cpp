@@ -6,6 +6,7 @@
 #include "core/clinical/read/original.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
 #include "core/roles/hospital/patients/retired_names.h"
+#include "core/roles/hospital/records/file_analysis.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/records/patient_file.h"
@@ -20,18 +21,19 @@
 namespace caduceus {
 namespace {
 
-// Queues the patients who need an outline or have readers. The running node then builds the outlines, and prompts the readers.
+// Queues the patients who need an outline, have readers, or have hidden something. The running node then builds the outlines, and prompts the readers.
 Result<Bytes> queue_patient_files(roles::WriteSet& step, const Bytes& from, Time /*now*/) {
   constexpr std::size_t patients_at_once = 1024;
   roles::ConsoleCursor next;
   for (const auto& [patient, batch] : roles::read_page(step, roles::batches_of_patients, {}, {from}, next, patients_at_once)) {
     roles::drop_stale_outline(step, patient);
-    if (step.has_under(roles::known_rights, encode(patient)) || roles::outgrows_outline(step, patient))
+    if (step.has_under(roles::known_rights, encode(patient)) || roles::outgrows_outline(step, patient) ||
+        !roles::exclusions_of(step, patient).empty())
       step.put(roles::changed_files, patient, Byte{1});
   }
   return next.value;
 }
-static_assert(clinical::derivation_version == 4, "a new derivation outdates all outlines: append queue_patient_files to the list again");
+static_assert(clinical::derivation_version == 5, "a new derivation outdates all outlines: append queue_patient_files to the list again");
 
 // Only append to this list: a position in it is a format number on disk.
 constexpr TableMigrations<Time> hospital_migrations{
@@ -40,6 +42,8 @@ constexpr TableMigrations<Time> hospital_migrations{
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return queue_long_values(step, from); },
     queue_patient_files,
     queue_patient_files,  // for derivation 4
+    [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::extend_older_facts(step, from); },
+    queue_patient_files,  // for derivation 5
 };
 
 }  // namespace

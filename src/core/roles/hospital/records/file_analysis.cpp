@@ -35,6 +35,24 @@ std::vector<clinical::AnalysedRecord> to_analyse(const PatientFile& file) {
 
 }  // namespace
 
+Bytes extend_older_facts(WriteSet& step, const Bytes& from) {
+  constexpr std::size_t facts_at_once = 1024;
+  const Bytes empty_lists = encode(std::array<clinical::RecordFacts::Names, 3>{});
+  std::vector<std::pair<Bytes, Bytes>> rows;
+  Bytes next;
+  step.for_each_bytes(record_facts.id, {}, from, [&](ByteView key, ByteView value) {
+    if (rows.size() == facts_at_once) next.assign(key.begin(), key.end());
+    if (next.empty()) rows.emplace_back(Bytes(key.begin(), key.end()), Bytes(value.begin(), value.end()));
+    return next.empty();
+  });
+  for (auto& [key, value] : rows) {
+    if (decode<clinical::RecordFacts>(value)) continue;
+    value.insert(value.end(), empty_lists.begin(), empty_lists.end());
+    step.put_bytes(record_facts.id, key, SecretBytes(ByteView(value)));
+  }
+  return next;
+}
+
 void reduce_erased_facts(WriteSet& step, const Identity& patient) {
   std::map<RecordPlace, clinical::RecordFacts> all;
   step.for_each_under(record_facts, encode(patient),

@@ -7,6 +7,10 @@
 
 namespace caduceus::roles {
 
+// Migrates some of the facts from before derivation 5, which lack the last three lists. They are kept, because those of erased records
+// cannot be found again. Returns the cursor of the next part, which is empty at the end.
+[[nodiscard]] Bytes extend_older_facts(WriteSet& step, const Bytes& from);
+
 // Cuts the facts of the patient's erased records down to clinical::after_erasure().
 void reduce_erased_facts(WriteSet& step, const Identity& patient);
 
