@@ -5,6 +5,7 @@
 #include <sys/socket.h>
 
 #include <boost/asio/io_context.hpp>
+#include <fstream>
 #include <thread>
 
 #include "client/hospital/session/hospital_folder.h"

@@ -9,8 +9,8 @@ import { fileURLToPath } from 'node:url';
 // What each folder may include beside itself.
 const core = ['base', 'clinical', 'crypto', 'trie', 'chain', 'med', 'sup', 'roles', 'door', 'threshold', 'finger'];
 const parties = ['roles/hospital', 'roles/doctor', 'roles/patient'];
-const runtime = [...core, 'store', 'net', 'runtime'];
-const host = ['store', 'net', 'fhir', 'formats', 'picture', 'runtime', 'host/sup', 'host/med', 'notify', 'records', 'hospital'];
+const runtime = [...core, 'files', 'store', 'net', 'runtime'];
+const host = ['files', 'store', 'net', 'fhir', 'formats', 'picture', 'runtime', 'host/sup', 'host/med', 'notify', 'records', 'hospital'];
 const words = ['client/words', 'client/operation'];
 const client = [...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory', 'client/patient', 'client/doctor', 'client/hospital'];
 const person = [...runtime, 'fhir', 'formats', 'picture', 'host/med', 'roles/patient', 'roles/doctor', ...words, 'client/scan', 'client/consortium', 'client/network', 'client/directory'];
@@ -22,8 +22,8 @@ const arrows = {
   'roles/hospital': core, 'roles/doctor': core, 'roles/patient': core,
   finger: ['base'], picture: ['base', 'finger'],
   door: ['base', 'crypto'], browser: [...person, 'client/patient'],
-  formats: ['base', 'crypto', 'clinical', 'fhir'],
-  store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base', 'clinical'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
+  files: ['base', 'crypto'], formats: ['base', 'crypto', 'clinical', 'files', 'fhir'],
+  store: ['base'], net: ['base', 'crypto', 'door'], fhir: ['base', 'clinical', 'files'], runtime: [...core, 'store', 'net'], 'host/sup': runtime, 'host/med': runtime,
   notify: [...runtime, 'roles/hospital'], records: [...runtime, 'roles/hospital', 'notify', 'formats'], hospital: [...runtime, 'host/sup', 'host/med', 'roles/hospital', 'records'],
   'client/words': ['base'], 'client/operation': ['base', 'clinical', 'client/words'],
   'client/consortium': [...runtime, 'client/words'], 'client/network': [...runtime, 'host/med', 'client/consortium'],

@@ -4,8 +4,10 @@
 #include "client/consortium/member_backup.h"
 #include "client/patient/session/wallet.h"
 #include "client/patient/session/wallet_backup.h"
+#include "core/crypto/primitives/hash.h"
 #include "core/crypto/registration.h"
 #include "core/roles/doctor/records/doctor_restore.h"
+#include "host/files/data_file_io.h"
 #include "host/med/med_store.h"
 #include "host/runtime/migrations.h"
 #include "host/runtime/sealed_tables.h"
@@ -91,6 +93,23 @@ TEST_F(MemberFormats, a_doctors_plain_copies_are_encrypted_once) {
   ASSERT_EQ(in("dr-lee", "doctor patients --offline").status, 0);
   EXPECT_FALSE(is_plain(fetched));
   EXPECT_EQ(std::filesystem::file_size(path(written)), encrypted_size);
+}
+
+TEST_F(MemberFormats, a_waiting_record_survives_the_migration) {
+  const std::string waiting = "dr-lee/unsent/" + to_hex(ByteArray<16>{1}), scratch = "dr-lee/unsent/scratch";
+  std::filesystem::create_directories(path(scratch));
+  for (const std::string& file : {std::string("letter.txt"), scratch + "/0001.txt", waiting + ".part"})
+    std::ofstream(path(file)) << "allergic to penicillin";
+  std::filesystem::create_hard_link(path("letter.txt"), path(waiting));
+  const SecretKey key = derive_key(KeyHash::hsk, "copies", {secrets_of("dr-lee").table_key().expose()});
+  for (const std::uint32_t format : {0U, 3U}) {  // The second run is the one after a crash in the middle of the migration.
+    set_format("dr-lee", format);
+    ASSERT_EQ(in("dr-lee", "doctor patients --offline").status, 0);
+    EXPECT_FALSE(is_plain(waiting));
+    EXPECT_EQ(as_text(read_data_file({path(waiting), &key}, 1000).value().expose()), "allergic to penicillin");
+    EXPECT_EQ(std::distance(std::filesystem::directory_iterator(path("dr-lee/unsent")), {}), 1);
+    EXPECT_TRUE(is_plain("letter.txt")) << "the doctor's own file stays as it is";
+  }
 }
 
 TEST_F(MemberFormats, a_doctors_backup_keeps_its_format_and_gets_its_catalogue_back) {

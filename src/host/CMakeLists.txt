@@ -1,5 +1,10 @@
 # What runs core on a computer: files, disks, sockets, threads. A target a folder.
 
+caduceus_library(files
+  HEADERS files/data_file.h files/data_file_io.h
+  SOURCES files/data_file.cpp files/data_file_io.cpp
+  USES crypto)
+
 # R4's schema and tables are made from the npm package that holds its definitions, and go into the binary (fhir/schema.S).
 set(r4 ${CMAKE_SOURCE_DIR}/tools/node_modules/@medplum/definitions/dist/fhir/r4)
 set(schema ${CMAKE_CURRENT_BINARY_DIR}/r4.schema.json)
@@ -24,11 +29,12 @@ caduceus_library(fhir
           fhir/validate.h fhir/visits.h fhir/json_edit.h fhir/labels.h fhir/ips_profiles.h fhir/preconditions.h
   SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
           fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp fhir/json_edit.cpp fhir/labels.cpp fhir/ips_profiles.cpp
-  USES base clinical nlohmann_json::nlohmann_json
+  USES base clinical files nlohmann_json::nlohmann_json
   PRIVATE_USES valijson)
 
 caduceus_test(fhir
-  SOURCES fhir/bundle_test.cpp fhir/file_test.cpp fhir/forms_test.cpp fhir/ips_test.cpp fhir/json_text_test.cpp fhir/references_test.cpp fhir/resource_test.cpp
+  SOURCES files/data_file_io_test.cpp
+          fhir/bundle_test.cpp fhir/file_test.cpp fhir/forms_test.cpp fhir/ips_test.cpp fhir/json_text_test.cpp fhir/references_test.cpp fhir/resource_test.cpp
           fhir/validate_test.cpp fhir/visits_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp
   USES fhir)
 

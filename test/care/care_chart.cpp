@@ -19,7 +19,7 @@ int print_chart(std::span<char*> args) {
   for (; args.size() >= 3; args = args.subspan(3)) {
     const std::string file = args[0], hospital = args[1];
     const auto arrival = clinical::seconds_of(args[2]);
-    const auto reading = formats::read_any(formats::FileGroup{file});
+    const auto reading = formats::read_any(formats::FileGroup{std::filesystem::path(file)});
     if (!arrival || !reading || !reading->imported.refused.empty() || reading->unread > 0) {
       std::cerr << file << " was not read whole\n";
       return 1;

@@ -126,11 +126,12 @@ export async function content(what: string): Promise<Response> {
 }
 
 // Hands a file to the program. Returns what an option that takes a file is given. `tell` gets the part that is there.
-export function upload(file: File, tell: (part: number) => void = () => {}): Promise<string> {
+// A doctor's agent encrypts a file that is to become a record.
+export function upload(file: File, tell: (part: number) => void = () => {}, isRecord = false): Promise<string> {
   if (inBrowser) return inBrowser.upload(file);
   return new Promise((resolve, reject) => {
     const sending = new XMLHttpRequest(); // fetch does not say how much was sent
-    sending.open("POST", `/api/v1/files?name=${encodeURIComponent(file.name)}`);
+    sending.open("POST", `/api/v1/files?name=${encodeURIComponent(file.name)}${isRecord ? "&record=true" : ""}`);
     sending.setRequestHeader("Accept-Language", language());
     sending.upload.onprogress = (event) => tell(event.loaded / Math.max(event.total, 1));
     sending.onerror = () => reject(failed(new CallError(0, say("no_answer"))));

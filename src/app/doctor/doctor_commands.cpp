@@ -193,6 +193,7 @@ Pages<DoctorSession> doctor_pages() {
   pages.operations = doctor_operations();
   pages.content = [](DoctorSession& session, const std::string& what) { return received_content(session, what); };
   pages.is_content_here = true;
+  pages.record_key = [](DoctorSession& session) -> const SecretKey& { return session.copies_key(); };
   pages.readers = {reading_operations, check_reading_call, content_for_reading};
   pages.round = [](DoctorSession& session) { return untyped(session.language(), sync_round(session)); };
   return pages;

@@ -15,12 +15,12 @@ bool is_replacement(const formats::Heading& heading) { return heading.replaces !
 bool is_training(const formats::Heading& message) { return message.title.starts_with("[TEST]"); }
 
 Result<formats::Reading> read_files(const formats::FileGroup& files, const formats::ReadOptions& options) {
-  TRY(InputFile first, InputFile::open(files.front()));
+  TRY(InputFile first, InputFile::open(files.front().path()));
   if (!first.is_gzipped()) return formats::read_any(files, options);
   TRY(const std::string text, first.rest(fhir::most_bundle_size));
   if (text.size() > fhir::most_bundle_size) return failure("unpack this file first"_t);
   TRY(formats::Reading reading,
-      formats::read_any(formats::NamedBytes{as_bytes(text), files.front().stem().string()}, {.charset = options.charset}));
+      formats::read_any(formats::NamedBytes{as_bytes(text), files.front().path().stem().string()}, {.charset = options.charset}));
   if (reading.format == formats::Format::dicom) return failure("unpack this file first"_t);
   return reading;
 }
@@ -83,11 +83,11 @@ Result<void> DocumentImport::send() {
 
 Result<void> DocumentImport::send_member(const std::string& member) {
   TRY(const auto items, run_.lists.find(member));
-  std::vector<std::filesystem::path> paths;
+  std::vector<DataFile> paths;
   paths.reserve(items.size());
   for (const Spool::Item& item : items) {
     TRY(const Spool::Fields fields, run_.lists.read(item));
-    paths.push_back(run_.root / fields.front());
+    paths.emplace_back(run_.root / fields.front());
   }
   for (const formats::FileGroup& files : formats::group_studies(paths)) {
     run_.dequeued += files.size();
@@ -99,7 +99,8 @@ Result<void> DocumentImport::send_member(const std::string& member) {
 Result<void> DocumentImport::send_files(const std::string& member, const formats::FileGroup& files) {
   Bytes32 digest = sha256(as_bytes(member));
   std::uint64_t bytes = 0;
-  for (const std::filesystem::path& file : files) {
+  for (const DataFile& one : files) {
+    const std::filesystem::path& file = one.path();
     std::error_code error;  // reading reports it
     const auto changed = std::filesystem::last_write_time(file, error).time_since_epoch().count();
     const std::uint64_t size = std::filesystem::file_size(file, error);
@@ -114,8 +115,9 @@ Result<void> DocumentImport::send_files(const std::string& member, const formats
   const bool is_study = files.size() > 1;
   TRY_VOID(check_room(run_.scratch, bytes));
   TRY(const FileDescriptor archive, is_study ? open_unnamed_file(run_.scratch) : FileDescriptor(-1));
-  const std::string name = files.front().lexically_relative(run_.root).string();
-  auto reading = read_files(files, {.scratch = "/proc/self/fd/" + std::to_string(archive.get()), .charset = run_.charset});
+  const std::string name = files.front().path().lexically_relative(run_.root).string();
+  const DataFile packed = is_study ? DataFile::temporary("/proc/self/fd/" + std::to_string(archive.get())) : DataFile();
+  auto reading = read_files(files, {.archive = packed, .charset = run_.charset});
   if (!reading) {
     run_.tally.skip(Skip::unreadable, name, reading.error());
     return {};

@@ -1,10 +1,9 @@
 #include "client/intake/node_rows.h"
 
-#include <fstream>
-
 #include "client/hospital/session/own_node.h"
 #include "core/base/shown_text.h"
 #include "core/crypto/primitives/hash.h"
+#include "host/files/data_file_io.h"
 #include "host/runtime/system.h"
 
 namespace caduceus::intake {
@@ -19,29 +18,17 @@ Result<void> for_each_piece(const fhir::Emr& record, const std::function<Result<
     }
     return {};
   }
-  const auto& path = std::get<std::filesystem::path>(record.content);
-  const auto unreadable = [&](const std::error_code& why) {
-    return failure("cannot read {0}: {1}"_t, {path.string(), Failure(why.message())});
-  };
-  std::error_code error;
-  const std::uint64_t size = std::filesystem::file_size(path, error);
-  if (error) return unreadable(error);
-  if (size > UINT32_MAX) return unreadable(std::make_error_code(std::errc::file_too_large));
-  std::ifstream file(path, std::ios::binary);
-  if (!file) return unreadable({errno, std::generic_category()});
-  std::string piece;
-  for (std::uint64_t at = 0; at < size; at += most) {
-    piece.resize(std::min<std::uint64_t>(most, size - at));
-    if (!file.read(piece.data(), std::ssize(piece))) return unreadable(std::make_error_code(std::errc::io_error));
-    TRY_VOID(take(as_bytes(piece), size));
-  }
-  return {};
+  const auto& file = std::get<DataFile>(record.content);
+  TRY(DataFileReader reader, DataFileReader::open(file));
+  if (reader.size() > UINT32_MAX)
+    return failure("cannot read {0}: {1}"_t, {file.path().string(), Failure(std::make_error_code(std::errc::file_too_large).message())});
+  return reader.for_each_piece([&](ByteView piece) { return take(piece, reader.size()); }, most);
 }
 
 std::uint64_t content_size(const fhir::Emr& record) {
   if (const auto* const bytes = std::get_if<Bytes>(&record.content)) return bytes->size();
-  std::error_code found_when_read;
-  return std::filesystem::file_size(std::get<std::filesystem::path>(record.content), found_when_read);
+  const auto reader = DataFileReader::open(std::get<DataFile>(record.content));
+  return reader ? reader->size() : UINT64_MAX;  // Reading reports the failure.
 }
 
 }  // namespace

@@ -123,7 +123,7 @@ fhir::Emr RecordDrafts::read_whole(const Bytes32& key) {
   if (is_unchanged && rows_.record_at(key)) {
     record.title = rows_.record_at(key)->title.value;
     if (rows_.record_at(key)->size <= fhir::most_records_size) text = rows_.read_record(key);
-  } else if (const auto* const file = std::get_if<std::filesystem::path>(&record.content)) {
+  } else if (const auto* const file = std::get_if<DataFile>(&record.content)) {
     text = formats::file_part(*file, 0, fhir::most_bundle_size + 1).value_or("");
     if (text.size() > fhir::most_bundle_size) text.clear();
   } else {

@@ -11,6 +11,7 @@
 #include "core/base/bytes.h"
 #include "core/base/result.h"
 #include "core/clinical/read/person.h"
+#include "host/files/data_file.h"
 
 namespace caduceus::fhir {
 
@@ -24,7 +25,7 @@ struct Emr {
   std::string patient;     // her name; empty when the file does not say it
   Message advice;          // what would make more of the file; mostly empty
   // Its bytes, or the file that holds them: an image may be larger than memory.
-  std::variant<Bytes, std::filesystem::path> content;
+  std::variant<Bytes, DataFile> content;
 };
 
 // What is wrong with a resource, as FHIR says it: https://hl7.org/fhir/R4/operationoutcome.html.

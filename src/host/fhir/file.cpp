@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
 #include <system_error>
 
 #include "core/base/shown_text.h"
 #include "core/clinical/text/text_conversion.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/resource.h"
+#include "host/files/data_file_io.h"
 
 namespace caduceus::fhir {
 namespace {
@@ -172,25 +172,14 @@ std::string type_of_text(std::string_view text, std::string_view ending) {
 
 constexpr std::size_t beginning_size = 4096;
 
-std::string read(std::ifstream& file, std::size_t size) {
-  std::string text(size, '\0');
-  file.read(text.data(), static_cast<std::streamsize>(size));
-  text.resize(static_cast<std::size_t>(file.gcount()));
-  return text;
-}
-
 // Whether a file has this word; it is never whole in memory.
-bool has_word(std::ifstream& file, std::string_view word) {
-  file.clear();
-  file.seekg(0);
-  std::string text;
-  while (true) {
-    const std::string more = read(file, 1 << 20);
-    if (more.empty()) return false;
-    text += more;
-    if (text.find(word) != std::string::npos) return true;
-    text.erase(0, text.size() - std::min(text.size(), word.size()));
+Result<bool> has_word(DataFileReader& file, std::string_view word) {
+  constexpr std::size_t step = 1U << 20U;
+  for (std::uint64_t offset = 0; offset < file.size(); offset += step) {
+    TRY(const SecretBytes piece, file.read(offset, step + word.size()));
+    if (as_text(piece.expose()).find(word) != std::string_view::npos) return true;
   }
+  return false;
 }
 
 }  // namespace
@@ -224,23 +213,24 @@ bool is_archive(std::string_view media_type) {
   return std::ranges::find(types, media_type) != types.end();
 }
 
-Result<Emr> import_file(const std::filesystem::path& path) {
+Result<Emr> import_file(const DataFile& file) {
+  const std::filesystem::path& path = file.path();
   std::error_code error;
-  if (!std::filesystem::is_regular_file(path, error)) return failure(error ? Failure(error.message()) : Failure("it is not a file"_t));
-  std::ifstream file(path, std::ios::binary);
-  const std::string beginning = read(file, beginning_size);
-  if (!file.is_open() || file.bad()) return failure("cannot read {0}"_t, {path.string()});
-  if (beginning.empty()) return failure("it is empty"_t);
+  if (!std::filesystem::is_regular_file(file.location(), error))
+    return failure(error ? Failure(error.message()) : Failure("it is not a file"_t));
+  TRY(DataFileReader reader, DataFileReader::open(file));
+  TRY(const SecretBytes beginning, reader.read(0, beginning_size));
+  if (beginning.size() == 0) return failure("it is empty"_t);
   Emr emr;
   emr.title = shown_text(path.filename().string(), most_title);
-  emr.media_type = media_type_of(as_bytes(beginning), path);
-  emr.content = path;
+  emr.media_type = media_type_of(beginning.expose(), path);
+  emr.content = file;
   if (emr.media_type == "application/fhir+xml") {
     return failure("it is FHIR XML, but only FHIR JSON is supported: export it as JSON (_format=json)"_t);
   }
-  if (emr.media_type == "application/json" && std::filesystem::file_size(path, error) > most_bundle_size &&
-      has_word(file, "\"resourceType\"")) {
-    return failure("a FHIR document above 64 MiB: export it as several smaller files, for example one per year"_t);
+  if (emr.media_type == "application/json" && reader.size() > most_bundle_size) {
+    TRY(const bool is_fhir, has_word(reader, "\"resourceType\""));
+    if (is_fhir) return failure("a FHIR document above 64 MiB: export it as several smaller files, for example one per year"_t);
   }
   if (is_archive(emr.media_type))
     emr.advice = "it is an archive, and kept as it is: unpack it and import the folder to get one record per file"_t;

@@ -22,6 +22,6 @@ namespace caduceus::fhir {
 // Its content is the file, of which a few KiB are read; its title the file's name. Failure: it cannot be opened, is no
 // file, or empty, or is FHIR in a form that is not read: as XML, or as JSON above most_bundle_size. The message follows
 // "cannot import FILE: ".
-[[nodiscard]] Result<Emr> import_file(const std::filesystem::path& path);
+[[nodiscard]] Result<Emr> import_file(const DataFile& file);
 
 }  // namespace caduceus::fhir

@@ -85,7 +85,7 @@ TEST(file, is_imported_by_its_path) {
   EXPECT_EQ(emr->title, "scan 1.pdf");
   EXPECT_EQ(emr->media_type, "application/pdf");
   EXPECT_TRUE(emr->keywords.empty());
-  EXPECT_EQ(std::get<std::filesystem::path>(emr->content), path);
+  EXPECT_EQ(std::get<DataFile>(emr->content).path(), path);
 }
 
 TEST(file, nothing_is_no_record) {

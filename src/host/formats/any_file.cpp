@@ -1,7 +1,6 @@
 #include "host/formats/any_file.h"
 
 #include <algorithm>
-#include <fstream>
 
 #include "core/base/shown_text.h"
 #include "core/clinical/text/base64.h"
@@ -10,6 +9,7 @@
 #include "host/fhir/file.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
+#include "host/files/data_file_io.h"
 #include "host/formats/cda.h"
 #include "host/formats/common/json_syntax.h"
 #include "host/formats/dicom.h"
@@ -121,11 +121,12 @@ Result<Reading> input_reading(const NamedBytes& input, const ReadOptions& option
 
 Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options, Expansion& expansion) {
   if (files.empty()) return failure("it is empty"_t);
-  const std::filesystem::path& file = files.front();
+  const DataFile& file = files.front();
   TRY(fhir::Emr kept, fhir::import_file(file));
   TRY(const std::string beginning, file_part(file, 0, sniffed_size));
-  const Format format = files.size() > 1 ? Format::dicom : sniffed_format(beginning, kept.media_type, file);
-  if (std::error_code error; is_read_whole(format, std::filesystem::file_size(file, error))) {
+  const Format format = files.size() > 1 ? Format::dicom : sniffed_format(beginning, kept.media_type, file.path());
+  TRY(const DataFileReader reader, DataFileReader::open(file));
+  if (is_read_whole(format, reader.size())) {
     TRY(const std::string bytes, file_part(file, 0, fhir::most_bundle_size));
     TRY(auto reading, text_reading(format, bytes, options, expansion.decoding));
     if (reading) return *std::move(reading);
@@ -134,7 +135,8 @@ Result<Reading> input_reading(const FileGroup& files, const ReadOptions& options
   const auto heading = format == Format::dicom ? dicom_heading(file, expansion.decoding) : std::nullopt;
   if (files.size() > 1 && !(heading && heading->undecoded)) {
     kept.media_type = study_media_type;
-    TRY(kept.content, options.scratch.empty() ? std::filesystem::path() : pack_study(files, options.scratch));
+    if (!options.archive.empty()) TRY_VOID(pack_study(files, options.archive));
+    kept.content = options.archive;
   }
   return kept_reading(std::move(kept), format, beginning, heading);
 }
@@ -144,7 +146,7 @@ constexpr std::size_t longest_text = std::size_t{16} << 20U;
 // Returns one byte more than longest_text of a longer record.
 Result<std::string> text_beginning(const fhir::Emr& record) {
   if (const auto* const bytes = std::get_if<Bytes>(&record.content)) return std::string(as_text(*bytes).substr(0, longest_text + 1));
-  return file_part(std::get<std::filesystem::path>(record.content), 0, longest_text + 1);
+  return file_part(std::get<DataFile>(record.content), 0, longest_text + 1);
 }
 
 // Readers get only a record's bytes, so a text file that needs the stated character set becomes a derived record, with the
@@ -206,14 +208,11 @@ Result<Reading> derived_reading(const Derived& derived, ByteView original, std::
   return unwrapped(std::move(reading), derived.charset);
 }
 
-Result<std::string> file_part(const std::filesystem::path& file, std::size_t offset, std::size_t most) {
-  std::error_code error;
-  const std::size_t size = std::filesystem::file_size(file, error);
-  if (error) return failure("cannot read {0}"_t, {file.string()});
-  std::string bytes(std::min(most, size - std::min(size, offset)), '\0');
-  std::ifstream in(file, std::ios::binary);
-  in.seekg(static_cast<std::streamoff>(offset)).read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-  if (in.fail()) return failure("cannot read {0}"_t, {file.string()});
+Result<std::string> file_part(const DataFile& file, std::size_t offset, std::size_t most) {
+  TRY(DataFileReader reader, DataFileReader::open(file));
+  const std::uint64_t begin = std::min<std::uint64_t>(reader.size(), offset);
+  std::string bytes(std::min<std::uint64_t>(most, reader.size() - begin), '\0');
+  TRY_VOID(reader.read_into(begin, {reinterpret_cast<Byte*>(bytes.data()), bytes.size()}));
   return bytes;
 }
 
@@ -228,7 +227,7 @@ Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const
   return unwrapped_within(std::move(reading), expansion);
 }
 
-std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type, const Decoding& decoding) {
+std::optional<Heading> heading_of_record(const DataFile& file, std::string_view media_type, const Decoding& decoding) {
   if (media_type == dicom_media_type) return dicom_heading(file, decoding);
   if (media_type == study_media_type) return dicom_heading(file, decoding, tar_block);
   if (media_type == "application/zip") return archived_study(file, decoding);

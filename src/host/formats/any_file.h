@@ -2,22 +2,22 @@
 // and the rest is kept as it is.
 #pragma once
 
-#include <filesystem>
 #include <set>
 #include <span>
 #include <variant>
 #include <vector>
 
+#include "host/files/data_file.h"
 #include "host/formats/common/derived.h"
 
 namespace caduceus::formats {
 
 // One file, or the DICOM files of one study.
-using FileGroup = std::vector<std::filesystem::path>;
+using FileGroup = std::vector<DataFile>;
 
 // Groups the DICOM files of each study and patient, and leaves every other file alone. Groups are in the order of their
 // first files. Only headers are read.
-[[nodiscard]] std::vector<FileGroup> group_studies(std::span<const std::filesystem::path> files);
+[[nodiscard]] std::vector<FileGroup> group_studies(std::span<const DataFile> files);
 
 struct NamedBytes {
   ByteView bytes;
@@ -25,9 +25,8 @@ struct NamedBytes {
 };
 
 struct ReadOptions {
-  // An existing directory. A study of several files becomes a tar archive there, which the caller moves or removes.
-  // An existing file is overwritten with the archive. Without either, the study's content is an empty path.
-  std::filesystem::path scratch{};
+  // A study of several files becomes a tar archive in this file, which the caller removes. Without it, the study's content is empty.
+  DataFile archive{};
   fhir::Progress progress{};
   fhir::Recognise recognise{};
   std::string charset{};  // of text that is not UTF-8 and declares none
@@ -38,7 +37,7 @@ enum class Format : std::uint8_t { other, fhir, cda, hl7v2, dicom, zip };
 struct Reading {
   Format format = Format::other;
   // Has at least one record. CDA and each HL7 v2 message give a derived_record(). The content of a DICOM or other record
-  // is the input itself: a path for files, and bytes for bytes.
+  // is the input itself: the file for files, and bytes for bytes.
   fhir::ImportedBundle imported{};
   // One for each record of CDA, HL7 v2, DICOM and ZIP, and else empty. Messages of one file may be about different patients.
   std::vector<Heading> headings{};
@@ -58,10 +57,9 @@ struct Reading {
 [[nodiscard]] Result<Reading> unwrapped(Reading reading, const std::string& charset);
 
 // Reads the header of a record that is not FHIR: a DICOM file or study, or a CDA document that was imported as it was.
-[[nodiscard]] std::optional<Heading> heading_of_record(const std::filesystem::path& file, std::string_view media_type,
-                                                       const Decoding& decoding);
+[[nodiscard]] std::optional<Heading> heading_of_record(const DataFile& file, std::string_view media_type, const Decoding& decoding);
 
 // Returns at most so many bytes of a regular file.
-[[nodiscard]] Result<std::string> file_part(const std::filesystem::path& file, std::size_t offset, std::size_t most);
+[[nodiscard]] Result<std::string> file_part(const DataFile& file, std::size_t offset, std::size_t most);
 
 }  // namespace caduceus::formats

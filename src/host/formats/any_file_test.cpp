@@ -4,8 +4,10 @@
 
 #include <fstream>
 
+#include "host/files/data_file_io.h"
 #include "host/formats/bulk_export.h"
 #include "host/formats/dicom.h"
+#include "test/documents/wrappings.h"
 #include "test/sample_documents.h"
 #include "test/temporary_folder.h"
 
@@ -59,8 +61,39 @@ TEST(dicom, a_study_of_one_patient_is_one_record) {
   const FileGroup study{files[0], files[2]};
   EXPECT_THAT(group_studies(files), ElementsAre(study, FileGroup{files[1]}, FileGroup{files[3]}, FileGroup{files[4]}));
   EXPECT_THAT(group_studies(FileGroup{files[4], files[0]}), ElementsAre(FileGroup{files[0], files[4]}));
-  const fhir::Emr record = read_any(study, {folder.path()}).value().imported.records.at(0);
-  EXPECT_EQ(heading_of_record(std::get<std::filesystem::path>(record.content), record.media_type, {}).value().patient.name(), "Nora Vik");
+  const fhir::Emr record = read_any(study, {folder.path() / "study.tar"}).value().imported.records.at(0);
+  EXPECT_EQ(heading_of_record(std::get<DataFile>(record.content), record.media_type, {}).value().patient.name(), "Nora Vik");
+}
+
+DataFile encrypted(const TemporaryFolder& folder, const std::string& name, const std::string& bytes) {
+  DataFile file = DataFile::temporary(folder.path() / name);
+  EXPECT_TRUE(write_data_file(file, as_bytes(bytes)));
+  return file;
+}
+
+std::string content_of(const fhir::Emr& record) { return file_part(std::get<DataFile>(record.content), 0, SIZE_MAX).value(); }
+
+TEST(dicom, encrypted_files_give_the_same_study_which_stays_encrypted) {
+  const TemporaryFolder plain, sealed;
+  const std::string image = DicomSample().file() + std::string(200'000, 'x');
+  const Reading expected = read_any(FileGroup{saved(plain, "a", image), saved(plain, "b", image)}, {plain.path() / "tar"}).value();
+  const FileGroup files{encrypted(sealed, "a", image), encrypted(sealed, "b", image)};
+  EXPECT_THAT(group_studies(files), ElementsAre(files));
+  const DataFile archive = DataFile::temporary(sealed.path() / "tar");
+  const fhir::Emr record = read_any(files, {archive}).value().imported.records.at(0);
+  EXPECT_TRUE(content_of(record) == content_of(expected.imported.records.at(0)));
+  EXPECT_EQ(heading_of_record(archive, record.media_type, {}).value().patient.name(), "Nora Vik");
+  EXPECT_EQ(file_part(archive.location(), 0, SIZE_MAX).value().find("Vik^Nora"), std::string::npos);
+}
+
+TEST(any_file, reads_an_encrypted_archive_in_place) {
+  const TemporaryFolder folder;
+  const std::string zip = samples::zipped({{"padding.bin", std::string(200'000, '\0')}, {"1.dcm", DicomSample().file()}});
+  const DataFile file = encrypted(folder, "disc.zip", zip);
+  const Reading reading = read_any(FileGroup{file}).value();
+  EXPECT_EQ(reading.headings.at(0).patient.name(), "Nora Vik");
+  EXPECT_TRUE(content_of(reading.imported.records.at(0)) == zip);
+  EXPECT_EQ(heading_of_record(file, "application/zip", {}).value().patient.name(), "Nora Vik");
 }
 
 TEST(any_file, refuses_broken_fhir_with_its_line) {

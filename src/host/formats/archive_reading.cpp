@@ -184,8 +184,8 @@ Result<Reading> read_archive(fhir::Emr whole, const ReadOptions& options, Expans
   return std::move(reader).finish();
 }
 
-std::optional<Heading> archived_study(const std::filesystem::path& file, const Decoding& decoding) {
-  const std::variant<Bytes, std::filesystem::path> content = file;
+std::optional<Heading> archived_study(const DataFile& file, const Decoding& decoding) {
+  const std::variant<Bytes, DataFile> content = file;
   ZipArchive archive(content);
   Expansion expansion;
   for (const ZipArchive::Member& one : archive.members()) {

@@ -23,7 +23,7 @@ void for_each_export_line(std::string_view text, const std::function<void(std::s
 }
 
 // Returns the type of a file's resources, if they have only one.
-std::string only_type_in(const std::filesystem::path& file) {
+std::string only_type_in(const DataFile& file) {
   const std::string bytes = file_part(file, 0, fhir::most_bundle_size).value_or("");
   std::set<std::string> types;
   for_each_export_line(decoded_json(bytes).value_or(bytes),
@@ -34,7 +34,7 @@ std::string only_type_in(const std::filesystem::path& file) {
 
 class ExportReader {
  public:
-  Result<void> add(const std::filesystem::path& file) {
+  Result<void> add(const DataFile& file) {
     TRY(const std::string bytes, file_part(file, 0, fhir::most_records_size - size_ + 1));
     size_ += bytes.size();
     if (size_ > fhir::most_records_size) return failure("the export is larger than 256 MiB: use caduceus hospital import"_t);
@@ -118,28 +118,28 @@ class ExportReader {
 
 }  // namespace
 
-std::vector<FileGroup> take_exports(std::vector<std::filesystem::path>& files) {
+std::vector<FileGroup> take_exports(std::vector<DataFile>& files) {
   std::map<std::filesystem::path, FileGroup> by_directory;
   std::set<std::filesystem::path> with_patients, taken;
   for (const auto& file : files) {
-    const std::string type = clinical::lower_case(file.extension().string()) == ".ndjson" ? only_type_in(file) : "";
-    if (!clinical::is_among(type, {"", "Bundle"})) by_directory[file.parent_path()].push_back(file);
-    if (type == "Patient") with_patients.insert(file.parent_path());
+    const std::string type = clinical::lower_case(file.path().extension().string()) == ".ndjson" ? only_type_in(file) : "";
+    if (!clinical::is_among(type, {"", "Bundle"})) by_directory[file.path().parent_path()].push_back(file);
+    if (type == "Patient") with_patients.insert(file.path().parent_path());
   }
   std::vector<FileGroup> exports;
   for (auto& [directory, group] : by_directory) {
     if (group.size() < 2 || !with_patients.contains(directory)) continue;
-    taken.insert(group.begin(), group.end());
+    for (const DataFile& file : group) taken.insert(file.path());
     exports.push_back(std::move(group));
   }
-  std::erase_if(files, [&](const auto& file) { return taken.contains(file); });
+  std::erase_if(files, [&](const auto& file) { return taken.contains(file.path()); });
   return exports;
 }
 
 Result<Reading> read_export(const FileGroup& files, const std::string& charset) {
   ExportReader reader;
   for (const auto& file : files) {
-    if (const auto added = reader.add(file); !added) return failure("in {0}: {1}"_t, {file.filename().string(), added.error()});
+    if (const auto added = reader.add(file); !added) return failure("in {0}: {1}"_t, {file.path().filename().string(), added.error()});
   }
   return reader.finish(charset);
 }

@@ -7,7 +7,7 @@
 namespace caduceus::formats {
 
 // Takes the files of each export out of the list, and returns them. An export has Patients and at least one more file.
-[[nodiscard]] std::vector<FileGroup> take_exports(std::vector<std::filesystem::path>& files);
+[[nodiscard]] std::vector<FileGroup> take_exports(std::vector<DataFile>& files);
 
 // A resource that no patient's records hold is refused, with its line, from 0, as its entry.
 // Failure: a file is broken, two patients have one id, or the export is larger than fhir::most_records_size.

@@ -1,14 +1,10 @@
 #include "host/formats/dicom_study.h"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <cerrno>
-#include <cstdlib>
-#include <fstream>
 #include <map>
 
 #include "host/fhir/file.h"
+#include "host/files/data_file_io.h"
 #include "host/formats/dicom.h"
 
 namespace caduceus::formats {
@@ -38,7 +34,7 @@ std::vector<std::string> member_names(const FileGroup& files) {
   constexpr std::size_t longest_name = 100;
   std::vector<std::string> names;
   names.reserve(files.size());
-  for (const auto& file : files) names.push_back(std::filesystem::absolute(file).lexically_normal().string());
+  for (const auto& file : files) names.push_back(std::filesystem::absolute(file.path()).lexically_normal().string());
   const auto [first, last] = std::ranges::minmax(names);
   const std::size_t common = std::string(first.begin(), std::ranges::mismatch(first, last).in1).rfind('/') + 1;
   const bool fits = std::ranges::all_of(names, [&](const std::string& name) { return name.size() - common <= longest_name; });
@@ -46,28 +42,23 @@ std::vector<std::string> member_names(const FileGroup& files) {
   return names;
 }
 
-Result<void> write_archive(const FileGroup& files, const std::string& path) {
+Result<void> write_archive(const FileGroup& files, const DataFile& archive) {
   constexpr std::uint64_t largest_member = std::uint64_t{1} << 33U;
-  std::ofstream out(path, std::ios::binary);
+  DataFileWriter out(archive);
   const std::vector<std::string> names = member_names(files);
-  for (std::size_t i = 0; i < files.size() && out.good(); ++i) {
-    std::error_code error;
-    const std::uint64_t size = std::filesystem::file_size(files[i], error);
-    const std::ifstream in(files[i], std::ios::binary);
-    if (error || !in.is_open() || size >= largest_member) return failure("cannot read {0}"_t, {files[i].string()});
-    const auto begin = (out << tar_header(names[i], size)).tellp();
-    out << in.rdbuf() << std::flush;
-    if (out.good() && static_cast<std::uint64_t>(out.tellp() - begin) != size) return failure("cannot read {0}"_t, {files[i].string()});
-    out << std::string((tar_block - size % tar_block) % tar_block, '\0');
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    TRY(DataFileReader in, DataFileReader::open(files[i]));
+    if (in.size() >= largest_member) return failure("cannot read {0}"_t, {files[i].path().string()});
+    TRY_VOID(out.add(as_bytes(tar_header(names[i], in.size()))));
+    TRY_VOID(in.for_each_piece([&](ByteView piece) { return out.add(piece); }));
+    TRY_VOID(out.add(Bytes((tar_block - in.size() % tar_block) % tar_block)));
   }
-  out << std::string(2 * tar_block, '\0');
-  out.close();
-  if (out.fail()) return failure("cannot write {0}: {1}"_t, {path, Failure(std::generic_category().message(errno))});
-  return {};
+  TRY_VOID(out.add(Bytes(2 * tar_block)));
+  return out.finish();
 }
 
 // Devices have reused a study's UID, so all that is said of the patient counts, too. Empty: the file is of no study.
-clinical::Texts study_key(const std::filesystem::path& file) {
+clinical::Texts study_key(const DataFile& file) {
   const auto typed = fhir::import_file(file);
   const auto heading = typed && typed->media_type == dicom_media_type ? dicom_heading(file, {}) : std::nullopt;
   if (!heading || heading->identity.value.empty()) return {};
@@ -78,26 +69,20 @@ clinical::Texts study_key(const std::filesystem::path& file) {
 
 }  // namespace
 
-std::optional<Heading> dicom_heading(const std::filesystem::path& file, const Decoding& decoding, std::size_t offset) {
+std::optional<Heading> dicom_heading(const DataFile& file, const Decoding& decoding, std::size_t offset) {
   constexpr std::size_t usual_header = std::size_t{16} << 10U;
   auto heading = read_dicom(file_part(file, offset, usual_header).value_or(""), decoding);
   if (heading && !heading->identity.value.empty()) return heading;
   return read_dicom(file_part(file, offset, longest_dicom_header).value_or(""), decoding);
 }
 
-Result<std::filesystem::path> pack_study(const FileGroup& files, const std::filesystem::path& directory) {
-  if (std::error_code ignored; std::filesystem::is_regular_file(directory, ignored))
-    return write_archive(files, directory.string()).map([&] { return directory; });
-  std::string path = (directory / "study-XXXXXX.tar").string();
-  const int made = ::mkstemps(path.data(), 4);
-  if (made < 0) return failure("cannot write {0}: {1}"_t, {path, Failure(std::generic_category().message(errno))});
-  ::close(made);
-  const Result<void> written = write_archive(files, path);
-  if (!written) ::unlink(path.c_str());
-  return written.map([&] { return std::filesystem::path(path); });
+Result<void> pack_study(const FileGroup& files, const DataFile& archive) {
+  Result<void> written = write_archive(files, archive);
+  if (std::error_code ignored; !written) std::filesystem::remove(archive.location(), ignored);
+  return written;
 }
 
-std::vector<FileGroup> group_studies(std::span<const std::filesystem::path> files) {
+std::vector<FileGroup> group_studies(std::span<const DataFile> files) {
   std::vector<FileGroup> groups;
   std::map<clinical::Texts, std::size_t> by_key;
   std::multimap<std::string, std::size_t> by_path;  // of each study's first file
@@ -105,13 +90,13 @@ std::vector<FileGroup> group_studies(std::span<const std::filesystem::path> file
     const clinical::Texts key = study_key(file);
     const std::size_t group = key.empty() ? groups.size() : by_key.emplace(key, groups.size()).first->second;
     if (group == groups.size()) groups.emplace_back();
-    if (!key.empty() && groups[group].empty()) by_path.emplace(file.string(), group);
+    if (!key.empty() && groups[group].empty()) by_path.emplace(file.path().string(), group);
     groups[group].push_back(file);
   }
   // The index of a disc goes with the study if the disc has only one.
   for (FileGroup& group : groups) {
-    if (group.size() != 1 || group.front().filename() != "DICOMDIR") continue;
-    const std::string disc = (group.front().parent_path() / "").string();
+    if (group.size() != 1 || group.front().path().filename() != "DICOMDIR") continue;
+    const std::string disc = (group.front().path().parent_path() / "").string();
     const auto is_on_disc = [&](auto study) { return study != by_path.end() && study->first.starts_with(disc); };
     const auto study = by_path.lower_bound(disc);
     if (!is_on_disc(study) || is_on_disc(std::next(study)) || &groups[study->second] == &group) continue;

@@ -43,7 +43,7 @@ class Expansion {
 // Does the same for an archive, whose record as a plain file is `whole`.
 [[nodiscard]] Result<Reading> read_archive(fhir::Emr whole, const ReadOptions& options, Expansion& expansion);
 // Returns the heading of an archive's first DICOM file.
-[[nodiscard]] std::optional<Heading> archived_study(const std::filesystem::path& file, const Decoding& decoding);
+[[nodiscard]] std::optional<Heading> archived_study(const DataFile& file, const Decoding& decoding);
 
 // A stored record cannot be refused any more: what would refuse it becomes an unread part.
 enum class Arrival : std::uint8_t { now, earlier };

@@ -120,8 +120,8 @@ void DoctorFhirService::serve(HttpRequest request, std::function<void(HttpRespon
   asked->place = body ? std::shared_ptr<void>(body) : places_.take(token->id);
   if (!asked->place) return asked->send(fhir_response(too_many_requests(language)));
   if (body) {
-    body->bytes.close();
-    asked->request.body = body->path;
+    if (!body->bytes.finish()) return asked->send(fhir_response(transport_refusal(507, language, sent_folder)));
+    asked->request.body = body->file;
     asked->request.is_file = what_is_posted(request, fhir_path_of(request), language) == Posted::file;
   } else if (request.method == "POST") {
     if (const auto form = read_form(request, asked->is_gzip, asked->request); !form) return asked->send(fhir_response(form.error()));

@@ -42,18 +42,15 @@ std::shared_ptr<void> TokenPlaces::take(const Bytes32& token) {
 }
 
 PostedBody::~PostedBody() {
-  bytes.close();
   std::error_code ignored;
-  if (!path.empty()) std::filesystem::remove_all(path.parent_path(), ignored);
+  std::filesystem::remove(file.location(), ignored);
 }
 
 std::shared_ptr<PostedBody> begin_body(const std::filesystem::path& folder, std::string_view name, Rng& rng) {
-  auto body = std::make_shared<PostedBody>();
-  body->id = to_hex(rng.bytes<16>());
-  if (!make_folder(folder / body->id)) return nullptr;
-  body->path = folder / body->id / plain_name(name);
-  body->bytes.open(body->path, std::ios::binary);
-  return body->bytes ? body : nullptr;
+  if (!make_folder(folder)) return nullptr;
+  const std::string id = to_hex(rng.bytes<16>());
+  auto body = std::make_shared<PostedBody>(id, DataFile::temporary(folder / id).named(plain_name(name)));
+  return body->bytes.is_open() ? body : nullptr;
 }
 
 std::string_view bearer_of(const HttpRequest& request) {

@@ -8,6 +8,7 @@
 #include "client/doctor/session/access_tokens.h"
 #include "client/words/messages.h"
 #include "core/base/rng.h"
+#include "host/files/data_file.h"
 #include "servers/fhir_service/fhir_answer.h"
 #include "servers/fhir_service/fhir_search.h"
 
@@ -26,17 +27,16 @@ class TokenPlaces {
   std::map<Bytes32, std::size_t> taken_;
 };
 
-// A body that comes: a file that goes with its request.
+// A body that comes: a temporary file that goes with its request.
 struct PostedBody : SentFile {
-  PostedBody() = default;
+  using SentFile::SentFile;
   PostedBody(const PostedBody&) = delete;
   PostedBody& operator=(const PostedBody&) = delete;
   ~PostedBody();
 
-  std::filesystem::path path;
   std::shared_ptr<void> place;
 };
-// Begins a file in this folder under a name that people will read. Returns nothing if the disk takes none.
+// Begins a file in this folder. People will read its name, which the disk does not see. Returns nothing if the disk takes none.
 [[nodiscard]] std::shared_ptr<PostedBody> begin_body(const std::filesystem::path& folder, std::string_view name, Rng& rng);
 
 // Returns the token of "Authorization: Bearer …"; empty: there is none.
@@ -65,7 +65,7 @@ struct FhirRequest {
   bool wants_bytes = false;  // a Binary as what it is, and not as a resource
   std::string known_versions;  // If-None-Match
   std::string security_context;  // X-Security-Context: whose a file is that is posted
-  std::filesystem::path body;  // what is posted
+  DataFile body;  // what is posted
   bool is_file = false;  // it is no JSON
   std::string if_none_exist;
   bool has_version_precondition = false;  // If-Match, If-None-Match or If-Unmodified-Since

@@ -27,20 +27,21 @@ TEST(fhir_admission, a_token_has_so_many_places) {
   EXPECT_TRUE(places.take(one));
 }
 
-TEST(fhir_admission, a_body_goes_with_its_request) {
+TEST(fhir_admission, a_body_is_never_plain_and_goes_with_its_request) {
   const TemporaryFolder folder;
   SeededRng rng(7);
   auto body = begin_body(folder.path() / "sent", "../..//letter \u202Efdp.exe", rng);
   ASSERT_TRUE(body);
-  body->bytes << "fever";
-  body->bytes.close();
-  const std::filesystem::path path = body->path;
-  EXPECT_EQ(std::filesystem::file_size(path), 5U);
-  EXPECT_EQ(path.parent_path().parent_path(), folder.path() / "sent") << "a name leads nowhere";
+  ASSERT_TRUE(body->bytes.add(as_bytes("fever")) && body->bytes.finish());
+  const std::filesystem::path path = body->file.location();
+  EXPECT_EQ(path, folder.path() / "sent" / body->id);
+  EXPECT_EQ(body->file.path(), "_..__letter fdp.exe") << "a name leads nowhere";
+  EXPECT_EQ(as_text(read_data_file(body->file, 5).value().expose()), "fever");
+  EXPECT_EQ(as_text(read_data_file(path, 100).value().expose()).find("fever"), std::string_view::npos);
   std::shared_ptr<SentFile> as_the_server_has_it = std::exchange(body, nullptr);
   EXPECT_TRUE(std::filesystem::exists(path));
   as_the_server_has_it.reset();
-  EXPECT_FALSE(std::filesystem::exists(path.parent_path()));
+  EXPECT_FALSE(std::filesystem::exists(path));
 }
 
 TEST(fhir_admission, reads_tokens_and_names) {

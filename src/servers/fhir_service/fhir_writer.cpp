@@ -12,11 +12,11 @@
 #include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
+#include "host/files/data_file_io.h"
 #include "host/formats/common/json_syntax.h"
 #include "host/formats/common/labelled_file.h"
 #include "host/formats/common/text_decoding.h"
 #include "host/net/certificate.h"
-#include "host/store/durable_file.h"
 #include "servers/fhir_service/fhir_answer.h"
 #include "servers/fhir_service/fhir_search.h"
 #include "servers/fhir_service/record_resources.h"
@@ -37,7 +37,7 @@ class FhirWriter {
     if (!batch_.reads.empty()) return continue_batch();
     TRY_VOID(check_preconditions(request_, !request_.path.empty() && !clinical::is_among(request_.path.front(), {"Binary", "Bundle"})));
     if (request_.is_file) return post_file(request_.body, request_.security_context, request_.charset);
-    const auto body = read_whole(request_.body, fhir::most_bundle_size);
+    const auto body = read_data_file(request_.body, fhir::most_bundle_size);
     if (!body) return tl::unexpected(refusal_of(request_.language, body.error()));
     const auto text = formats::decoded_json(as_text(body->expose()));
     if (!text) return unreadable(text.error());
@@ -107,22 +107,21 @@ class FhirWriter {
     const auto tree = parse_json(text);
     const auto bytes = from_base64(fhir::text_at(tree, "/data"));
     if (!bytes) return refuse(400, "value", "{0} cannot be \"{1}\""_t, {"data", ""});
-    const std::filesystem::path file = request_.body.parent_path() / default_file_name(fhir::text_at(tree, "/contentType"));
-    if (const auto written = write_durably(file, *bytes, IfExists::replace); !written)
-      return tl::unexpected(refusal_of(request_.language, written.error()));
+    const DataFile file = request_.body.named(default_file_name(fhir::text_at(tree, "/contentType")));
+    if (const auto written = write_data_file(file, *bytes); !written) return tl::unexpected(refusal_of(request_.language, written.error()));
     const std::string whose = clinical::first_of({fhir::text_at(tree, "/securityContext/reference"), request_.security_context});
     const std::string charset = clinical::charset_parameter(fhir::text_at(tree, "/contentType"));
     if (!clinical::has_security_label(fhir::wrapper_labels(text))) return post_file(file, whose, charset);
     const std::string document =
-        formats::labelled_file(text, file.filename(), media_type_of_record(file, nullptr), *bytes, "Patient/" + id_in_reference(whose));
-    if (const auto written = write_durably(request_.body, as_bytes(document), IfExists::replace); !written)
+        formats::labelled_file(text, file.path().string(), media_type_of_record(file), *bytes, "Patient/" + id_in_reference(whose));
+    if (const auto written = write_data_file(request_.body, as_bytes(document)); !written)
       return tl::unexpected(refusal_of(request_.language, written.error()));
     return post_file(request_.body, whose, charset);
   }
 
-  FhirResult<HttpResponse> post_file(const std::filesystem::path& file, const std::string& whose, const std::string& charset) {
+  FhirResult<HttpResponse> post_file(const DataFile& file, const std::string& whose, const std::string& charset) {
     TRY_VOID(may(TokenRight::write));
-    const std::string media_type = media_type_of_record(file, nullptr);
+    const std::string media_type = media_type_of_record(file);
     TRY(const PostedFile done, write_file(session_, request_, file, whose, charset));
     const FhirJson made{{"resourceType", "Binary"},
                         {"id", done.id},

@@ -50,7 +50,7 @@ struct PostedFile {
   std::string id;
   unsigned status = 201;
 };
-[[nodiscard]] FhirResult<PostedFile> write_file(DoctorSession& session, const FhirRequest& request, const std::filesystem::path& file,
+[[nodiscard]] FhirResult<PostedFile> write_file(DoctorSession& session, const FhirRequest& request, const DataFile& file,
                                                 const std::string& whose, const std::string& charset);
 
 }  // namespace caduceus

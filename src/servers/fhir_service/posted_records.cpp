@@ -9,8 +9,8 @@
 #include "host/fhir/json_text.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
+#include "host/files/data_file_io.h"
 #include "host/formats/payloads.h"
-#include "host/store/durable_file.h"
 #include "servers/fhir_service/agent_resources.h"
 #include "servers/fhir_service/conditional_writes.h"
 #include "servers/fhir_service/fhir_search.h"
@@ -48,15 +48,6 @@ struct PostedSources {
   std::vector<std::string> warnings{};
 };
 
-// The sender has never heard of the file in which its body lies here.
-FhirRefusal without_path(FhirRefusal refusal, const std::filesystem::path& file) {
-  const std::string path = file.string(), name = file.filename().string();
-  for (std::size_t at = refusal.text.find(path); at != std::string::npos; at = refusal.text.find(path)) {
-    refusal.text.replace(at, path.size(), name);
-  }
-  return refusal;
-}
-
 FhirRefusal other_patient(const Session& session, const Message& why) {
   return {422,
           "business-rule",
@@ -66,8 +57,8 @@ FhirRefusal other_patient(const Session& session, const Message& why) {
           {}};
 }
 
-FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesystem::path& file, const Identity& patient,
-                                       bool is_all_or_nothing, const std::string& charset = {}) {
+FhirResult<PostedSources> write_posted(DoctorSession& session, const DataFile& file, const Identity& patient, bool is_all_or_nothing,
+                                       const std::string& charset = {}) {
   const ImportedFiles imported(session);
   ChartInput for_patient;
   for_patient.patient.known = to_string(patient);
@@ -81,11 +72,10 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
     const clinical::Match match = recognise(seen);
     return match == clinical::Match::same_name ? clinical::Match::unknown : match;
   };
-  SourceInput input;
-  input.files = {file};
-  input.words.charset = charset;
-  auto sources = read_sources(session, input, Purpose::write, by_number);
-  if (!sources) return tl::unexpected(without_path(refusal_of(session.language(), sources.error()), file));
+  EmrWords words;
+  words.charset = charset;
+  auto sources = import_sources(session, {file}, words, Purpose::write, by_number);
+  if (!sources) return tl::unexpected(refusal_of(session.language(), sources.error()));
   PostedSources done{{}, sources->left_out};
   if (is_all_or_nothing && !done.left_out.empty()) return done;
   const auto opened = open_chart(session, *chart, *sources, false);
@@ -99,7 +89,7 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const std::filesy
   // What was signed is known by its bytes now, whether the hospital has it or not.
   const bool are_all_new = written && std::ranges::none_of(*written, [](const WrittenRow& row) { return row.before.has_value(); });
   const auto planned = plan_records(session, patient, sources->records, are_all_new ? Repeats::just_delivered : Repeats::left_out);
-  if (!planned) return tl::unexpected(without_path(refusal_of(session.language(), planned.error()), file));
+  if (!planned) return tl::unexpected(refusal_of(session.language(), planned.error()));
   roles::WriteSet copies = session.step();
   for (const PlannedRecord& one : *planned) {
     if (!one.before)
@@ -166,8 +156,8 @@ void warn_of_links(const std::vector<BundleEntry>& entries, std::vector<PlannedE
 }
 
 // Puts what the plan writes into the posted file. Returns the position in the plan of each entry there.
-FhirResult<std::vector<std::size_t>> rewrite_body(const std::filesystem::path& file, std::string_view bundle,
-                                                  const std::vector<BundleEntry>& entries, const std::vector<PlannedEntry>& plan) {
+FhirResult<std::vector<std::size_t>> rewrite_body(const DataFile& file, std::string_view bundle, const std::vector<BundleEntry>& entries,
+                                                  const std::vector<PlannedEntry>& plan) {
   std::vector<std::size_t> kept;
   std::string body;
   const bool is_same =
@@ -184,8 +174,7 @@ FhirResult<std::vector<std::size_t>> rewrite_body(const std::filesystem::path& f
   const std::string others = bundle.empty() ? R"(,"type":"collection")" : members_without(bundle, {"resourceType", "entry"});
   body = bundle.empty() && plan.size() == 1 ? plan[0].resource
                                             : R"({"resourceType":"Bundle")" + others + R"(,"entry":[)" + body.substr(1) + "]}";
-  if (const auto done = write_durably(file, as_bytes(body), IfExists::replace); !done)
-    return tl::unexpected(refusal_of(Language::english, done.error()));
+  if (const auto done = write_data_file(file, as_bytes(body)); !done) return tl::unexpected(refusal_of(Language::english, done.error()));
   return kept;
 }
 
@@ -289,8 +278,8 @@ FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, co
   return all;
 }
 
-FhirResult<PostedFile> write_file(DoctorSession& session, const FhirRequest& request, const std::filesystem::path& file,
-                                  const std::string& whose, const std::string& charset) {
+FhirResult<PostedFile> write_file(DoctorSession& session, const FhirRequest& request, const DataFile& file, const std::string& whose,
+                                  const std::string& charset) {
   const FhirChart chart(session, request, FhirChart::Asks::nobody);
   TRY(const Identity patient, whose_file(chart, whose));
   TRY(const PostedSources written, write_posted(session, file, patient, true, charset));

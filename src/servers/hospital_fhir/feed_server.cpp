@@ -9,6 +9,7 @@
 #include "core/base/version.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/validate.h"
+#include "host/files/data_file_io.h"
 #include "host/formats/common/text_decoding.h"
 #include "host/runtime/system.h"
 #include "servers/fhir_service/fhir_listener.h"
@@ -100,7 +101,7 @@ FhirResult<std::string> decoded_body(const HttpRequest& http, const FhirRequest&
     if (!inflated) return feed_refusal(inflated.error().status, "structure", in_words(request.language, inflated.error().why));
   }
   if (request.is_file) return std::string();
-  const auto bytes = read_whole(request.body, fhir::most_bundle_size);
+  const auto bytes = read_data_file(request.body, fhir::most_bundle_size);
   if (!bytes) return feed_refusal(503, "transient", in_words(request.language, bytes.error()));
   auto text = formats::decoded_json(as_text(bytes->expose()));
   if (!text) return feed_refusal(400, "structure", in_words(request.language, text.error()));
@@ -240,9 +241,8 @@ class FeedServer::Service final : public HttpService {
     TRY(FhirRequest request, authorised(http));  // The token may have been revoked while the body came.
     tokens_.mark_used(request.token.id);
     if (const auto body = std::static_pointer_cast<PostedBody>(http.file)) {
-      if (body->bytes.is_open()) body->bytes.close();
-      if (!body->bytes) return tl::unexpected(transport_refusal(507, request.language, feed_bodies));
-      request.body = body->path;
+      if (!body->bytes.finish()) return tl::unexpected(transport_refusal(507, request.language, feed_bodies));
+      request.body = body->file;
     }
     try {
       TRY(const std::string json, decoded_body(http, request));

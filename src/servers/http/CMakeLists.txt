@@ -26,7 +26,7 @@ caduceus_library(http
   SOURCES api_description.cpp house_people.cpp house_server.cpp house_sign_in.cpp http_message.cpp http_server.cpp http_tls.cpp
           byte_range.cpp output_description.cpp page_responses.cpp page_server.cpp page_service.cpp security_keys.cpp session_work.cpp
           content_coding.cpp listen_address.cpp trusted_proxies.cpp account_links.cpp id_token.cpp openid_client.cpp portal_launch.cpp
-  USES operation runtime
+  USES files operation runtime
   PRIVATE_USES Boost::headers Boost::url ${CJOSE} CURL::libcurl OpenSSL::SSL OpenSSL::Crypto ZLIB::ZLIB nlohmann_json::nlohmann_json)
 # Only programs link the pages, so that this library compiles while the wallet is still being built.
 target_link_libraries(http INTERFACE pages)

@@ -133,9 +133,13 @@ void add_others(json& paths) {
                                     {"summary", "\"news\": something came or changed, ask again; \"progress\": how far long work is"},
                                     {"responses", answers("text/event-stream", text)}};
   const json name{{"name", "name"}, {"in", "query"}, {"required", true}, {"schema", text}};
+  const json record{{"name", "record"},
+                    {"in", "query"},
+                    {"description", "the file is for a doctor's check, write or correct, and is encrypted on the disk"},
+                    {"schema", {{"type", "boolean"}}}};
   paths["/api/v1/files"]["post"] = {{"operationId", "files"},
                                     {"summary", "sends a file, whose id an operation's input may have for an hour"},
-                                    {"parameters", {name}},
+                                    {"parameters", {name, record}},
                                     {"requestBody", {{"required", true}, {"content", {{"application/octet-stream", json::object()}}}}},
                                     {"responses", answers("application/json", {{"type", "object"}, {"properties", {{"file", text}}}})}};
 }

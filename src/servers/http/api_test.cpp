@@ -102,8 +102,7 @@ TEST_F(Api, takes_files_that_were_sent_and_no_path) {
   SystemRandom random;
   const auto sent = files_.begin("../../photo \u202Egpj.exe", random);
   ASSERT_TRUE(sent);
-  sent->bytes << "bytes";
-  sent->bytes.close();
+  ASSERT_TRUE(sent->bytes.add(as_bytes("bytes")) && sent->bytes.finish());
   EXPECT_EQ(refusal(R"({"purpose": "a", "scan": ")" + sent->id + "\"}"), "");
   EXPECT_EQ(input_.scan.filename(), "_.._photo gpj.exe");
   EXPECT_EQ(std::filesystem::file_size(input_.scan), 5U);

@@ -7,6 +7,7 @@
 #include <functional>
 
 #include "core/base/check.h"
+#include "host/files/data_file_io.h"
 
 namespace caduceus {
 namespace {
@@ -72,24 +73,24 @@ tl::expected<void, CodingRefusal> inflate_pieces(const std::function<std::string
   return coding_refusal(400, failure("Content-Encoding says gzip, but the body is damaged or is not gzip"_t));
 }
 
-tl::expected<void, CodingRefusal> inflate_by_way_of(const std::filesystem::path& file, const std::filesystem::path& partial,
-                                                    std::uint64_t most) {
-  std::ifstream in(file, std::ios::binary);
-  std::ofstream out(partial, std::ios::binary);
-  std::error_code error;
-  const auto permissions = std::filesystem::status(file, error).permissions();
-  if (!error) std::filesystem::permissions(partial, permissions, error);
-  if (!in || !out || error) return inflated_not_stored();
-  std::string buffer(zlib_piece, '\0');
+tl::expected<void, CodingRefusal> inflate_by_way_of(const DataFile& file, const DataFile& partial, std::uint64_t most) {
+  auto in = DataFileReader::open(file);
+  if (!in) return inflated_not_stored();
+  DataFileWriter out(partial);
+  Result<SecretBytes> piece;
+  std::uint64_t offset = 0;
   const auto read = [&] {
-    in.read(buffer.data(), static_cast<std::streamsize>(buffer.size()));
-    return std::string_view(buffer.data(), static_cast<std::size_t>(in.gcount()));
+    piece = in->read(offset, zlib_piece);
+    if (!piece) return std::string_view();
+    offset += piece->size();
+    return as_text(piece->expose());
   };
-  const auto write = [&](std::string_view made) { return out.write(made.data(), static_cast<std::streamsize>(made.size())).good(); };
-  TRY_VOID(inflate_pieces(read, write, most));
-  out.close();
-  if (in.bad() || !out) return inflated_not_stored();
-  std::filesystem::rename(partial, file, error);
+  auto inflated = inflate_pieces(read, [&](std::string_view made) { return out.add(as_bytes(made)).has_value(); }, most);
+  if (!piece) return inflated_not_stored();
+  if (!inflated) return inflated;
+  if (!out.finish()) return inflated_not_stored();
+  std::error_code error;
+  std::filesystem::rename(partial.location(), file.location(), error);
   if (error) return inflated_not_stored();
   return {};
 }
@@ -150,12 +151,11 @@ tl::expected<std::string, CodingRefusal> inflate_body(std::string_view gzip, std
   return body;
 }
 
-tl::expected<void, CodingRefusal> inflate_body_file(const std::filesystem::path& file, std::uint64_t most) {
-  // The sender may have chosen the longest name that a file can have.
-  const auto partial = file.parent_path() / (".inflating-" + std::to_string(std::filesystem::hash_value(file)));
+tl::expected<void, CodingRefusal> inflate_body_file(const DataFile& file, std::uint64_t most) {
+  const DataFile partial = file.at(file.location().string() + ".inflating");
   auto done = inflate_by_way_of(file, partial, most);
   std::error_code ignored;
-  if (!done) std::filesystem::remove(partial, ignored);
+  if (!done) std::filesystem::remove(partial.location(), ignored);
   return done;
 }
 

@@ -2,9 +2,8 @@
 // proportion to the body, so they belong on a worker, not on the thread of the sockets.
 #pragma once
 
-#include <filesystem>
-
 #include "core/base/result.h"
+#include "host/files/data_file.h"
 #include "servers/http/http_message.h"
 
 namespace caduceus {
@@ -21,9 +20,9 @@ struct CodingRefusal {
 
 // Inflates one gzip member, or several in a row. Stops as soon as the result exceeds `most` bytes.
 [[nodiscard]] tl::expected<std::string, CodingRefusal> inflate_body(std::string_view gzip, std::uint64_t most);
-// Does the same in constant memory, and puts the result in the file's place, with its permissions. The result is not
-// synced. After an error the file is unchanged, and nothing else is left. REQUIRES: the file's writer has closed it.
-[[nodiscard]] tl::expected<void, CodingRefusal> inflate_body_file(const std::filesystem::path& file, std::uint64_t most);
+// Does the same in constant memory, and puts the result in the file's place, under the same key. The result is not
+// synced. After an error the file is unchanged, and nothing else is left. REQUIRES: the file's writer has finished it.
+[[nodiscard]] tl::expected<void, CodingRefusal> inflate_body_file(const DataFile& file, std::uint64_t most);
 
 // Says whether Accept-Encoding allows a coding or forbids it ("gzip;q=0"). Nothing: the header does not name it.
 [[nodiscard]] std::optional<bool> accepts_coding(std::string_view accept_encoding, std::string_view coding);

@@ -1,9 +1,10 @@
 #include "servers/http/content_coding.h"
 
 #include <gtest/gtest.h>
-#include <unistd.h>
 
 #include "core/base/rng.h"
+#include "host/files/data_file_io.h"
+#include "test/temporary_folder.h"
 
 namespace caduceus {
 namespace {
@@ -46,20 +47,16 @@ TEST(content_coding, gives_back_bodies_of_any_size_up_to_the_limit) {
 
 TEST(content_coding, replaces_a_file_only_by_the_whole_body) {
   namespace fs = std::filesystem;
-  const fs::path folder = fs::path(testing::TempDir()) / ("inflate-" + std::to_string(::getpid())), file = folder / std::string(255, 'n');
-  fs::create_directory(folder);
+  const TemporaryFolder folder;
+  const DataFile file = DataFile::temporary(folder.path() / "body");
   const std::string text(300'000, 'a');
-  std::ofstream(file, std::ios::binary) << gzipped(text);
-  fs::permissions(file, fs::perms::owner_read);
+  ASSERT_TRUE(write_data_file(file, as_bytes(gzipped(text))));
   EXPECT_EQ(inflate_body_file(file, text.size() - 1).error().status, 413U);
-  EXPECT_EQ(inflate_body_file(folder / "missing", 1).error().status, 507U);
-  EXPECT_EQ(std::distance(fs::directory_iterator(folder), {}), 1);
+  EXPECT_EQ(inflate_body_file(folder.path() / "missing", 1).error().status, 507U);
+  EXPECT_EQ(std::distance(fs::directory_iterator(folder.path()), {}), 1);
   EXPECT_TRUE(inflate_body_file(file, text.size()).has_value());
-  std::string read;
-  std::ifstream(file) >> read;
-  EXPECT_EQ(read, text);
-  EXPECT_EQ(fs::status(file).permissions(), fs::perms::owner_read);
-  fs::remove_all(folder);
+  EXPECT_EQ(as_text(read_data_file(file, SIZE_MAX).value().expose()), text);
+  EXPECT_EQ(as_text(read_data_file(file.location(), SIZE_MAX).value().expose()).find("aaaaaaaa"), std::string_view::npos);
 }
 
 TEST(content_coding, names_a_coding_that_it_does_not_read) {

@@ -2,22 +2,26 @@
 #pragma once
 
 #include <cstdint>
-#include <fstream>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/base/bytes.h"
+#include "host/files/data_file_io.h"
 
 namespace caduceus {
 
 // A file that somebody sends here (page_service.h).
 struct SentFile {
+  SentFile(std::string its_id, const DataFile& its_file) : id(std::move(its_id)), file(its_file), bytes(its_file) {}
+
   std::string id;  // by which an operation's input names it
-  std::ofstream bytes;
+  DataFile file;
+  DataFileWriter bytes;
 };
 
 struct HttpRequest {

@@ -332,7 +332,7 @@ class HttpServer::Sockets {
       if (!request.file) {
         request.body += came;
         hold_body(*one, request.body.size());
-      } else if (!request.file->bytes.write(came.data(), static_cast<std::streamsize>(came.size()))) {
+      } else if (!request.file->bytes.add(as_bytes(came))) {
         co_return 507;
       }
     }

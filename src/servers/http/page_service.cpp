@@ -96,19 +96,18 @@ PageFiles::~PageFiles() {
   fs::remove(sent_, ignored);  // unless another program has files there
 }
 
-std::shared_ptr<SentFile> PageFiles::begin(std::string_view name, Rng& rng, std::size_t most) {
+std::shared_ptr<SentFile> PageFiles::begin(std::string_view name, Rng& rng, std::size_t most, const SecretKey* key) {
   remove_old(sent_);
   std::error_code error;
   // A secret upload leaves its directory empty once it is used.
   std::erase_if(begun_, [&](const fs::path& one) { return fs::remove(one, error) || !fs::exists(one, error); });
   if (begun_.size() >= most) return nullptr;
-  auto file = std::make_shared<SentFile>();
-  file->id = to_hex(rng.bytes<16>());
-  const fs::path& folder = begun_.emplace_back(sent_ / file->id);
+  const std::string id = to_hex(rng.bytes<16>());
+  const fs::path& folder = begun_.emplace_back(sent_ / id);
   // The session that this one has replaced removes the empty parent when it ends.
   if (!make_folder(sent_) || !fs::create_directory(folder, error)) return nullptr;
-  file->bytes.open(folder / plain_name(name), std::ios::binary);
-  return file->bytes ? file : nullptr;
+  auto file = std::make_shared<SentFile>(id, DataFile(folder / plain_name(name), key));
+  return file->bytes.is_open() ? file : nullptr;
 }
 
 std::optional<fs::path> PageFiles::sent(std::string_view id) const {
@@ -197,8 +196,9 @@ tl::expected<std::uint64_t, HttpResponse> PageService::admit(HttpRequest& reques
   const std::string_view type = request.header("content-type");
   const bool is_form = type.starts_with("multipart/") || type.starts_with("application/x-www-form-urlencoded");
   if (is_form) return refused(415, "the body has to be {0}"_t, {"application/octet-stream"});
-  request.file =
-      files_.begin(request.argument("name").value_or(""), random_, request.only_reads ? most_reader_uploads : settings_.most_uploads);
+  const std::size_t most_uploads = request.only_reads ? most_reader_uploads : settings_.most_uploads;
+  const SecretKey* const key = request.argument("record") == "true" ? served_.record_key : nullptr;
+  request.file = files_.begin(request.argument("name").value_or(""), random_, most_uploads, key);
   if (!request.file) return refused(507, "the file could not be saved: {0}"_t, {settings_.folder.string()});
   return request.only_reads ? most_reader_file : settings_.most_file;
 }
@@ -237,8 +237,7 @@ void PageService::serve(HttpRequest request, Answer answer) {
 HttpResponse PageService::answer_at_once(const HttpRequest& request) const {
   if (request.path == "/api/v1/files") {
     if (!request.file) return problem(405, language_of(request), Message("{0} requires the method {1}"_t, {request.path, "POST"}));
-    request.file->bytes.close();
-    if (!request.file->bytes)
+    if (!request.file->bytes.finish())
       return problem(507, language_of(request), Message("the file could not be saved: {0}"_t, {settings_.folder.string()}));
     return json_response({{"file", request.file->id}});
   }

@@ -48,8 +48,9 @@ class PageFiles final : public InputFiles {
   ~PageFiles() override;  // removes the files that were sent to it
 
   // Begins a file that a browser sends. Of its name stays what is plain. Files that were sent more than an hour ago go.
-  // Returns nothing if the disk takes none, or `most` are kept already.
-  [[nodiscard]] std::shared_ptr<SentFile> begin(std::string_view name, Rng& rng, std::size_t most = SIZE_MAX);
+  // It is encrypted if there is a key. Returns nothing if the disk takes none, or `most` are kept already.
+  [[nodiscard]] std::shared_ptr<SentFile> begin(std::string_view name, Rng& rng, std::size_t most = SIZE_MAX,
+                                                const SecretKey* key = nullptr);
   [[nodiscard]] std::optional<std::filesystem::path> sent(std::string_view id) const override;
   [[nodiscard]] std::optional<std::filesystem::path> made(std::string_view name) const override;
 
@@ -71,6 +72,8 @@ struct Pages {
   bool is_content_here = false;  // it never asks another computer
   // Fetches and sends what waits, every few seconds. None without it.
   std::function<Result<Report>(S&)> round;
+  // Returns the key that encrypts the uploads which a page calls records, and with which the operations read them.
+  const SecretKey& (*record_key)(S&) = nullptr;
   // Says what a request that `only_reads` may have. By default it is refused everything.
   struct Readers {
     std::span<const std::string_view> operations{};
@@ -120,6 +123,7 @@ class PageService final : public HttpService {
       served.check_reader = [&session, check = readers.check](const CommandDescription& call) { return check(session, call); };
       served.reader_content = [&session, content = readers.content](const std::string& what) { return content(session, what); };
     }
+    if (pages.record_key != nullptr) served.record_key = &pages.record_key(session);
     if (pages.round) served.round = [&session, round = pages.round] { return round(session); };
     return std::unique_ptr<PageService>(new PageService(std::move(served), std::move(settings), server));
   }
@@ -164,6 +168,7 @@ class PageService final : public HttpService {
     std::span<const std::string_view> reader_operations{};
     std::function<Result<void>(const CommandDescription&)> check_reader{};
     std::function<Result<RecordContent>(const std::string&)> reader_content{};
+    const SecretKey* record_key = nullptr;
   };
 
   PageService(Served served, PageSettings settings, HttpServer& server);

@@ -60,7 +60,7 @@ function useChosenFiles(patient: string): Chosen {
     const size = added.reduce((sum, file) => sum + file.size, 1);
     let done = 0;
     for (const file of added) {
-      const id = await upload(file, (one) => setPart((done + one * file.size) / size));
+      const id = await upload(file, (one) => setPart((done + one * file.size) / size), true);
       all.push({ file, id });
       done += file.size;
     }

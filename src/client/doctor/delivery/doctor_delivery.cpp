@@ -9,6 +9,7 @@
 #include "client/doctor/session/readable_records.h"
 #include "client/network/successions.h"
 #include "core/base/shown_text.h"
+#include "core/crypto/answer.h"
 #include "core/med/state.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
 #include "host/store/durable_file.h"
@@ -16,7 +17,6 @@
 namespace caduceus {
 namespace {
 
-constexpr const char* unsent = "unsent";
 constexpr const char* scratch = "scratch";
 
 constexpr std::uint64_t megabyte = 1'000'000, long_upload = 8 * megabyte;
@@ -47,7 +47,7 @@ class Progress {
 };
 
 // Goes on behind what the hospital has of it already.
-Result<void> upload(DoctorSession& session, const Identity& hospital, const roles::RecordDraft& record, RecordFile file,
+Result<void> upload(DoctorSession& session, const Identity& hospital, const roles::RecordDraft& record, DataFileReader file,
                     Progress& progress) {
   std::uint64_t offset = 0;
   do {
@@ -71,7 +71,7 @@ Result<std::size_t> upload_together(DoctorSession& session, const Identity& hosp
   for (const roles::RecordDraft& record : records.first(std::min(at_once, records.size()))) {
     size += record.size;
     if (size > roles::Upload::most_bytes) break;
-    TRY(RecordFile file, RecordFile::open(file_of(session, record), record.size));
+    TRY(DataFileReader file, open_record_file(file_of(session, record), record.size));
     TRY(const SecretBytes whole, file.read(0, roles::Upload::most_bytes));
     const ByteView bytes = whole.expose();
     requests.emplace_back(roles::Upload{record.upload, record.salt, record.size, 0, {{bytes.begin(), bytes.end()}}});
@@ -88,7 +88,7 @@ Result<void> upload_all(DoctorSession& session, const Identity& hospital, const 
   for (std::span<const roles::RecordDraft> rest = pending.drafts.items; !rest.empty();) {
     TRY(const std::size_t arrived, upload_together(session, hospital, rest, progress));
     if (arrived == 0) {
-      TRY(RecordFile file, RecordFile::open(file_of(session, rest.front()), rest.front().size));
+      TRY(DataFileReader file, open_record_file(file_of(session, rest.front()), rest.front().size));
       TRY_VOID(upload(session, hospital, rest.front(), std::move(file), progress));
     }
     rest = rest.subspan(std::max<std::size_t>(arrived, 1));
@@ -99,8 +99,13 @@ Result<void> upload_all(DoctorSession& session, const Identity& hospital, const 
 // A file of the delivery that is not as it was signed. The hospital then never gets the records.
 std::optional<std::string> lost_file(DoctorSession& session, const roles::PendingDelivery& pending) {
   for (const roles::RecordDraft& record : pending.drafts.items) {
-    const auto path = file_of(session, record);
-    if (!RecordFile::open(path, record.size)) return path.string();
+    const DataFile file = file_of(session, record);
+    auto reader = DataFileReader::open(file);
+    const auto skip = [](ByteView /*piece*/) { return Result<void>(); };
+    std::error_code ignored;
+    // A file that is there and cannot be opened now may open later.
+    const bool is_lost = reader ? reader->size() != record.size || !reader->for_each_piece(skip) : !exists(file.location(), ignored);
+    if (is_lost) return file.path().string();
   }
   return std::nullopt;
 }
@@ -306,58 +311,59 @@ Result<ReservedSlot> take_slot(DoctorSession& session) {
   return failure("a new signing epoch has just begun: try again"_t);
 }
 
-Result<RecordFile> RecordFile::open(const std::filesystem::path& path, std::optional<std::uint64_t> size) {
-  std::error_code error;
-  const std::uint64_t found = std::filesystem::file_size(path, error);
-  if (error) return failure("cannot read {0}: {1}"_t, {path.string(), Failure(error.message())});
-  if (found > UINT32_MAX) return failure("{0} is too long: a record must be smaller than 4 GiB"_t, {path.string()});
-  if (size && *size != found) return failure("cannot read {0}, or it changed meanwhile"_t, {path.string()});
-  return RecordFile(path, found);
-}
-
-Result<SecretBytes> RecordFile::read(std::uint64_t offset, std::size_t most) {
-  SecretBytes piece(static_cast<std::size_t>(std::min<std::uint64_t>(most, size_ - offset)));
-  in_.seekg(static_cast<std::streamoff>(offset));
-  in_.read(reinterpret_cast<char*>(piece.expose().data()), static_cast<std::streamsize>(piece.size()));
-  if (!in_ || static_cast<std::size_t>(in_.gcount()) != piece.size())
-    return failure("cannot read {0}, or it changed meanwhile"_t, {path_.string()});
-  return piece;
+Result<DataFileReader> open_record_file(const DataFile& file, std::optional<std::uint64_t> size) {
+  TRY(DataFileReader reader, DataFileReader::open(file));
+  if (reader.size() > UINT32_MAX) return failure("{0} is too long: a record must be smaller than 4 GiB"_t, {file.path().string()});
+  if (size && *size != reader.size()) return failure("cannot read {0}, or it changed meanwhile"_t, {file.path().string()});
+  return reader;
 }
 
 Result<std::filesystem::path> make_scratch(DoctorSession& session) {
-  auto folder = session.folder() / unsent / scratch;
+  auto folder = session.folder() / unsent_folder / scratch;
   std::error_code ignored;
   std::filesystem::remove_all(folder, ignored);
   TRY_VOID(make_folder(folder));
   return folder;
 }
 
-Result<void> keep_file(DoctorSession& session, roles::RecordDraft& draft) {
-  const std::filesystem::path from = file_of(session, draft), kept = std::filesystem::path(unsent) / to_hex(draft.upload);
-  const std::filesystem::path to = session.folder() / kept;
-  TRY_VOID(make_folder(to.parent_path()));
-  std::error_code error;
-  const std::filesystem::path real = std::filesystem::canonical(from, error);  // a link to a link would lead nowhere once that is deleted
-  if (!error) std::filesystem::create_hard_link(real, to, error);
-  if (error) TRY_VOID(copy_durably(from, to));
-  TRY_VOID(sync_folder(to.parent_path()));
+Result<DataFile> make_scratch_file(DoctorSession& session, const std::string& name, ByteView bytes) {
+  TRY(const auto folder, make_scratch(session));
+  DataFile file = DataFile::temporary(folder / name);
+  TRY_VOID(write_data_file(file, bytes));
+  return file;
+}
+
+Result<void> keep_file(DoctorSession& session, const DataFile& from, roles::RecordDraft& draft) {
+  const std::filesystem::path kept = std::filesystem::path(unsent_folder) / to_hex(draft.upload);
+  TRY_VOID(make_folder(session.folder() / unsent_folder));
+  TRY(DataFileReader reader, open_record_file(from, draft.size));
+  CopyWriter writer(session.folder() / kept, &session.copies_key());
+  RecordHasher hasher(draft.salt, static_cast<std::uint32_t>(draft.size));
+  const auto take = [&](ByteView piece) {
+    hasher.add(piece);
+    return writer.add(piece);
+  };
+  TRY_VOID(reader.for_each_piece(take));
+  if (hasher.finish() != draft.record) return failure("cannot read {0}, or it changed meanwhile"_t, {from.path().string()});
+  TRY(PartFile file, std::move(writer).finish());
+  TRY_VOID(file.become(""));
   draft.file.value = kept.string();
   return {};
 }
 
-std::filesystem::path file_of(const DoctorSession& session, const roles::RecordDraft& draft) {
+DataFile file_of(const DoctorSession& session, const roles::RecordDraft& draft) {
   const std::filesystem::path file = draft.file.value;
-  return file.is_absolute() ? file : session.folder() / file;
+  return {file.is_absolute() ? file : session.folder() / file, &session.copies_key()};
 }
 
 void drop_unsent(DoctorSession& session) {
   std::set<std::filesystem::path> waiting;
   for (const roles::PendingDelivery& pending : roles::pending_deliveries(session.step())) {
-    for (const roles::RecordDraft& draft : pending.drafts.items) waiting.insert(file_of(session, draft));
+    for (const roles::RecordDraft& draft : pending.drafts.items) waiting.insert(file_of(session, draft).location());
   }
   std::error_code error;
   std::vector<std::filesystem::path> over;
-  for (auto entry = std::filesystem::directory_iterator(session.folder() / unsent, error);
+  for (auto entry = std::filesystem::directory_iterator(session.folder() / unsent_folder, error);
        !error && entry != std::filesystem::directory_iterator(); entry.increment(error)) {
     if (!waiting.contains(entry->path())) over.push_back(entry->path());
   }

@@ -1,15 +1,14 @@
 // Brings records that were signed to their hospital (docs/protocol.md §5), now or with a later operation.
-// Until the hospital has them, their bytes lie in DIR/unsent, a file each, so that whoever wrote them may move or
-// delete what he wrote them from.
+// Until the hospital has them, their bytes are in DIR/unsent, an encrypted file each, so that the doctor may move or
+// delete the files that they were written from.
 #pragma once
-
-#include <fstream>
 
 #include "client/doctor/session/doctor_session.h"
 #include "client/operation/command.h"
 #include "client/operation/report.h"
 #include "core/crypto/one_time_string.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
+#include "host/files/data_file_io.h"
 
 namespace caduceus {
 
@@ -18,29 +17,18 @@ namespace caduceus {
 // Failure: SUP or MED cannot be reached, or the clock is wrong.
 [[nodiscard]] Result<ReservedSlot> take_slot(DoctorSession& session);
 
-// A file that is read piece by piece, as many bytes as it had in the beginning.
-class RecordFile {
- public:
-  // Failure: it cannot be read, or has another size than this one.
-  [[nodiscard]] static Result<RecordFile> open(const std::filesystem::path& path, std::optional<std::uint64_t> size = {});
-  [[nodiscard]] std::uint64_t size() const { return size_; }
-  // Reads at most so many bytes from there on. Failure: it changed meanwhile.
-  [[nodiscard]] Result<SecretBytes> read(std::uint64_t offset, std::size_t most);
+// Opens the bytes of a record. Failure: they cannot be read, are too long for a record, or have another size than this one.
+[[nodiscard]] Result<DataFileReader> open_record_file(const DataFile& file, std::optional<std::uint64_t> size = {});
 
- private:
-  RecordFile(std::filesystem::path path, std::uint64_t size) : path_(std::move(path)), in_(path_, std::ios::binary), size_(size) {}
-
-  std::filesystem::path path_;
-  std::ifstream in_;
-  std::uint64_t size_;
-};
-
-// A folder for files that are about to be written as records. REQUIRES: drop_unsent() follows, once they are kept or refused.
+// Makes an empty folder for temporary files that are about to be written as records. REQUIRES: drop_unsent() follows, once
+// they are kept or refused.
 [[nodiscard]] Result<std::filesystem::path> make_scratch(DoctorSession& session);
-// Keeps a draft's file, of which the draft has the new place then. It is a link where the file system allows it, else a copy.
-[[nodiscard]] Result<void> keep_file(DoctorSession& session, roles::RecordDraft& draft);
-// Where a draft's bytes lie.
-[[nodiscard]] std::filesystem::path file_of(const DoctorSession& session, const roles::RecordDraft& draft);
+// Makes such a folder with one temporary file in it.
+[[nodiscard]] Result<DataFile> make_scratch_file(DoctorSession& session, const std::string& name, ByteView bytes);
+// Encrypts a draft's bytes into a durable file, which the draft names then. Failure: they are not the bytes that it has hashed.
+[[nodiscard]] Result<void> keep_file(DoctorSession& session, const DataFile& from, roles::RecordDraft& draft);
+// Returns that file.
+[[nodiscard]] DataFile file_of(const DoctorSession& session, const roles::RecordDraft& draft);
 // Erases files that no delivery waits with.
 void drop_unsent(DoctorSession& session);
 

@@ -10,6 +10,7 @@
 #include "core/base/shown_text.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/resource.h"
+#include "host/files/data_file_io.h"
 #include "host/formats/bulk_export.h"
 #include "host/formats/common/text_decoding.h"
 #include "host/store/durable_file.h"
@@ -138,22 +139,15 @@ Result<void> EmrFolder::add(const fhir::Emr& emr, const std::filesystem::path& s
              {"encounter", emr.encounter},   {"patient", emr.patient}, {"source", source.string()}};
   if (!charset.empty()) shown["charset"] = charset;
   if (!folder_.empty()) {
-    const auto* bytes = std::get_if<Bytes>(&emr.content);
-    const char* const own_name = emr.media_type.ends_with("json") ? "record.json" : "record.bin";  // the latter was in an archive
-    const std::filesystem::path file = bytes != nullptr ? own_name : std::get<std::filesystem::path>(emr.content);
-    const std::string name = numbered(records_.size() + 1) + file.extension().string();
-    if (bytes != nullptr) {
-      TRY_VOID(write_unsynced(folder_ / name, *bytes));
-    } else if (file != source) {  // the archive of a study, which was made in this folder
-      if (::rename(file.c_str(), (folder_ / name).c_str()) != 0) return system_failure("cannot write {0}: {1}"_t, folder_ / name);
-    } else if (files_ == Files::copied) {
-      TRY_VOID(copy_unsynced(source, folder_ / name));
-    } else {
-      std::error_code error;
-      std::filesystem::create_symlink(std::filesystem::absolute(source), folder_ / name, error);
-      if (error) return failure("cannot make a link to {0}: {1}"_t, {source.string(), Failure(error.message())});
-    }
-    shown["file"] = name;
+    const auto* const bytes = std::get_if<Bytes>(&emr.content);
+    const auto* const given = std::get_if<DataFile>(&emr.content);
+    const char* const usual_ending = emr.media_type.ends_with("json") ? ".json" : ".bin";  // the latter was in an archive
+    const DataFile own = next_file(given != nullptr ? given->path().extension().string() : usual_ending);
+    // The archive of a study was made in its place.
+    const bool stays = given != nullptr && (kind_ == Kind::temporary || *given == own);
+    if (!stays) TRY_VOID(given != nullptr ? copy_unsynced(given->location(), own.location()) : write_data_file(own, *bytes));
+    files_.push_back(stays ? *given : own);
+    shown["file"] = own.path().filename().string();
   }
   records_.push_back(std::move(shown));
   return {};
@@ -162,7 +156,7 @@ Result<void> EmrFolder::add(const fhir::Emr& emr, const std::filesystem::path& s
 Result<void> EmrFolder::add(const fhir::RefusedResource& refused, const std::filesystem::path& source) {
   const std::string outcome = refused.outcome.to_json();
   json shown{{"source", source.string()}, {"entry", refused.entry}, {"resource", refused.resource}, {"outcome", parse_json(outcome)}};
-  if (!folder_.empty()) {
+  if (!folder_.empty() && kind_ == Kind::lasting) {
     TRY_VOID(make_folder(folder_ / "refused"));
     const std::string name = "refused/" + numbered(refused_.size() + 1) + ".json";
     TRY_VOID(write_unsynced(folder_ / name, as_bytes(outcome)));
@@ -182,15 +176,24 @@ void EmrFolder::fail(const std::filesystem::path& source, const Message& why) {
   why_failed_.push_back(why);
 }
 
-Result<void> EmrFolder::finish() const {
+DataFile EmrFolder::next_file(const std::string& ending) const {
   if (folder_.empty()) return {};
-  TRY_VOID(sync_file_system(folder_));
+  const std::filesystem::path file = folder_ / (numbered(records_.size() + 1) + ending);
+  return kind_ == Kind::temporary ? DataFile::temporary(file) : DataFile(file);
+}
+
+std::string EmrFolder::index() const {
   const json all{{"records", records_},
                  {"refused", with_reasons(refused_, why_refused_)},
                  {"warnings", warnings_},
                  {"failed", with_reasons(failed_, why_failed_)}};
-  const std::string index = all.dump(2, ' ', false, json::error_handler_t::replace);
-  return write_durably(folder_ / "index.json", as_bytes(index), IfExists::fail);
+  return all.dump(2, ' ', false, json::error_handler_t::replace);
+}
+
+Result<void> EmrFolder::finish() const {
+  if (folder_.empty()) return {};
+  TRY_VOID(sync_file_system(folder_));
+  return write_durably(folder_ / "index.json", as_bytes(index()), IfExists::fail);
 }
 
 void declare_charset(const Command& command, std::string& charset) {
@@ -224,7 +227,7 @@ bool is_date(std::string_view text) {
   return has_size && fhir::seconds_of(text) && (text.size() < 5 || text[4] == '-') && (text.size() < 8 || text[7] == '-');
 }
 
-Result<std::vector<std::filesystem::path>> files_in(const std::vector<std::filesystem::path>& paths) {
+Result<std::vector<DataFile>> files_in(const std::vector<std::filesystem::path>& paths, const SecretKey* key) {
   std::vector<std::filesystem::path> files;
   for (const auto& path : paths) {
     std::error_code error;
@@ -244,10 +247,13 @@ Result<std::vector<std::filesystem::path>> files_in(const std::vector<std::files
     if (files.size() == before) return failure("there is no file in the folder {0}"_t, {path.string()});
     std::sort(files.begin() + static_cast<std::ptrdiff_t>(before), files.end());
   }
-  return files;
+  std::vector<DataFile> all;
+  all.reserve(files.size());
+  for (const auto& file : files) all.emplace_back(file, key);
+  return all;
 }
 
-std::vector<ImportUnit> import_units(std::vector<std::filesystem::path> files) {
+std::vector<ImportUnit> import_units(std::vector<DataFile> files) {
   std::vector<ImportUnit> units;
   for (formats::FileGroup& group : formats::take_exports(files)) units.push_back({std::move(group), true});
   for (formats::FileGroup& group : formats::group_studies(files)) units.push_back({std::move(group), false});
@@ -261,7 +267,7 @@ Result<formats::Reading> read_unit(const Session& session, const ImportUnit& uni
     if (done % every == 0) session.tell(Message("{0} of {1} resources"_t, {std::to_string(done), std::to_string(all)}));
   };
   auto reading = unit.is_export ? formats::read_export(unit.files, charset)
-                                : formats::read_any(unit.files, {folder.path(), progress, recognise, charset});
+                                : formats::read_any(unit.files, {folder.next_file(".tar"), progress, recognise, charset});
   if (reading) return reading;
   // The catalogue words an empty file differently for an import than for a hospital's intake.
   const Failure why = reading.error() == "it is empty"_t ? "import\4it is empty"_t : reading.error();

@@ -11,6 +11,7 @@
 #include "client/operation/operation.h"
 #include "client/words/messages.h"
 #include "host/fhir/bundle.h"
+#include "host/files/data_file.h"
 
 namespace caduceus {
 
@@ -23,11 +24,12 @@ struct TextSample {
 // The folder of records that an import makes of files, and that `doctor write` reads.
 class EmrFolder {
  public:
-  // Of a file that is no FHIR, the folder has a copy, or a link for who only looks at it.
-  enum class Files : std::uint8_t { copied, linked };
+  // A lasting folder has a plain file for each record, and an index. A temporary one serves a single operation: it encrypts what it has to
+  // write, copies none of the imported files, and is never finished.
+  enum class Kind : std::uint8_t { lasting, temporary };
 
   // REQUIRES: make() succeeded before anything is added. An empty path is no folder: then records are only looked at.
-  explicit EmrFolder(std::filesystem::path folder, Files files = Files::copied) : folder_(std::move(folder)), files_(files) {}
+  explicit EmrFolder(std::filesystem::path folder, Kind kind = Kind::lasting) : folder_(std::move(folder)), kind_(kind) {}
 
   // Makes the folder. Errors: there are records in it already.
   [[nodiscard]] Result<void> make() const;
@@ -41,7 +43,12 @@ class EmrFolder {
   // Puts all on disk, and then the index: a folder that has one is whole.
   [[nodiscard]] Result<void> finish() const;
 
-  [[nodiscard]] const std::filesystem::path& path() const { return folder_; }
+  // Returns a file with this ending for the next record; an empty one without a folder.
+  [[nodiscard]] DataFile next_file(const std::string& ending) const;
+  // Returns what finish() writes as index.json.
+  [[nodiscard]] std::string index() const;
+  // Returns the file of each record.
+  [[nodiscard]] const std::vector<DataFile>& files() const { return files_; }
   [[nodiscard]] const nlohmann::json& records() const { return records_; }
   [[nodiscard]] const nlohmann::json& refused() const { return refused_; }
   [[nodiscard]] const nlohmann::json& warnings() const { return warnings_; }
@@ -50,7 +57,8 @@ class EmrFolder {
 
  private:
   std::filesystem::path folder_;
-  Files files_;
+  Kind kind_;
+  std::vector<DataFile> files_;
   nlohmann::json records_ = nlohmann::json::array();
   nlohmann::json refused_ = nlohmann::json::array();
   nlohmann::json warnings_ = nlohmann::json::array();
@@ -84,19 +92,19 @@ void declare_charset(const Command& command, std::string& charset);
 
 // What is imported at once: a file, the files of a DICOM study, or those of a Bulk Data export.
 struct ImportUnit {
-  std::vector<std::filesystem::path> files;
+  std::vector<DataFile> files;
   bool is_export = false;
 
   // Returns the path by which messages name it.
   [[nodiscard]] std::filesystem::path path() const {
-    return is_export ? std::filesystem::absolute(files.front()).parent_path() : files.front();
+    return is_export ? std::filesystem::absolute(files.front().path()).parent_path() : files.front().path();
   }
 };
-[[nodiscard]] std::vector<ImportUnit> import_units(std::vector<std::filesystem::path> files);
+[[nodiscard]] std::vector<ImportUnit> import_units(std::vector<DataFile> files);
 
 // Lists the files, with those in a folder in its place, in the order of their names. What a system keeps in a folder
-// for itself is left out. Errors: a folder cannot be read, or is empty.
-[[nodiscard]] Result<std::vector<std::filesystem::path>> files_in(const std::vector<std::filesystem::path>& paths);
+// for itself is left out. The key opens those that it has encrypted. Errors: a folder cannot be read, or is empty.
+[[nodiscard]] Result<std::vector<DataFile>> files_in(const std::vector<std::filesystem::path>& paths, const SecretKey* key = nullptr);
 
 namespace formats {
 struct Reading;

@@ -4,9 +4,9 @@
 #include "client/operation/report.h"
 #include "core/roles/doctor/records/patient_index.h"
 #include "core/roles/people/record_numbers.h"
+#include "host/files/data_file_io.h"
 #include "host/formats/any_file.h"
 #include "host/net/certificate.h"
-#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
@@ -106,10 +106,10 @@ bool ask_register(DoctorSession& session, std::optional<Identity> patient) {
   return true;
 }
 
-std::vector<Person> subjects_in(const std::filesystem::path& file, const std::string& media_type, const std::string& charset) {
+std::vector<Person> subjects_in(const DataFile& file, const std::string& media_type, const std::string& charset) {
   if (const auto heading = formats::heading_of_record(file, media_type, {charset, true})) return {heading->patient};
   if (media_type != "application/fhir+json") return {};
-  const auto bytes = read_whole(file, fhir::most_records_size);
+  const auto bytes = read_data_file(file, fhir::most_records_size);
   if (!bytes) return {};
   return subjects_of(clinical::Resources(as_text(bytes->expose())));
 }

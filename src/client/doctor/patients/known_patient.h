@@ -2,13 +2,13 @@
 // patient"). Commands, web apps and FHIR all write through judge().
 #pragma once
 
-#include <filesystem>
 #include <functional>
 #include <set>
 
 #include "client/doctor/session/doctor_session.h"
 #include "core/clinical/read/person.h"
 #include "core/roles/doctor/records/patient_names.h"
+#include "host/files/data_file.h"
 
 namespace caduceus {
 
@@ -22,8 +22,7 @@ bool ask_register(DoctorSession& session, std::optional<Identity> patient);
 void ask_register_about(DoctorSession& session, std::span<const clinical::Person> people);
 
 // Returns whom a file is about: the subjects of a FHIR record, or the patient in the header of a CDA document.
-[[nodiscard]] std::vector<clinical::Person> subjects_in(const std::filesystem::path& file, const std::string& media_type,
-                                                        const std::string& charset);
+[[nodiscard]] std::vector<clinical::Person> subjects_in(const DataFile& file, const std::string& media_type, const std::string& charset);
 
 // Finds the patients of the agent whom a person's id or numbers name.
 [[nodiscard]] std::vector<Identity> patients_named_by(const roles::WriteSet& view, const clinical::Person& person);

@@ -61,8 +61,15 @@ Result<Bytes> erase_older_index_words(roles::WriteSet& step, const Bytes& /*from
   return Bytes();
 }
 
+// It needs no cursor either.
+Result<Bytes> encrypt_older_unsent(roles::WriteSet& /*step*/, const Bytes& /*from*/, DoctorSession& session) {
+  TRY_VOID(encrypt_plain_unsent(session));
+  return Bytes();
+}
+
 // Only append to this list: a position in it is a format number on disk.
-constexpr TableMigrations<DoctorSession&> doctor_migrations{make_first_catalogue, encrypt_older_copies, erase_older_index_words};
+constexpr TableMigrations<DoctorSession&> doctor_migrations{make_first_catalogue, encrypt_older_copies, erase_older_index_words,
+                                                            encrypt_older_unsent};
 
 #define CADUCEUS_DOCTOR_FORMAT(id, name, retention) CADUCEUS_BACKUP_FORMAT(retention, roles::name)
 constexpr std::array kept_tables{CADUCEUS_DOCTOR_TABLES(CADUCEUS_DOCTOR_FORMAT)};

@@ -4,6 +4,7 @@
 //   DIR/licence      the hospital's word that the doctor works for it
 //   DIR/rocksdb/     what the agent keeps, sealed
 //   DIR/received/    encrypted copies of records, for pages and FHIR
+//   DIR/unsent/      encrypted records that wait for a hospital
 #pragma once
 
 #include <atomic>
@@ -46,7 +47,7 @@ class DoctorSession final : public Session {
   [[nodiscard]] const roles::DoctorSelf& self() const { return *self_; }
   // Works under this licence from now on. What self() has returned stays valid, since another thread may be using it.
   void use_licence(SignedLicence licence);
-  // Returns the key of the copies in DIR/received.
+  // Returns the key of the copies in DIR/received, the records in DIR/unsent, and the records that a page uploads.
   [[nodiscard]] const SecretKey& copies_key() const { return copies_key_; }
   [[nodiscard]] Rng& random() { return random_; }
   [[nodiscard]] Time now() const { return wall_clock(); }

@@ -9,6 +9,7 @@
 #include "core/roles/doctor/records/doctor_rights.h"
 #include "core/roles/doctor/records/patient_index.h"
 #include "host/fhir/file.h"
+#include "host/formats/any_file.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
 
@@ -114,13 +115,12 @@ std::filesystem::path written_copy(const roles::WriteSet& view, const std::files
   return std::filesystem::exists(file, error) ? file : std::filesystem::path();
 }
 
-Result<void> keep_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
-                       const std::filesystem::path& file) {
+Result<void> keep_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm, const DataFile& file) {
   const std::filesystem::path folder = written_folder(session);
   if (!written_copy(step, folder, htxm).empty()) return {};
   TRY_VOID(make_folder(folder));
-  index_copy(step, htxm, file);
-  return encrypt_copy(file, folder / (to_hex(htxm) + file.extension().string()), session.copies_key());
+  index_copy(step, htxm, file.path());
+  return encrypt_copy(file, folder / (to_hex(htxm) + file.path().extension().string()), session.copies_key());
 }
 
 Result<void> adopt_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
@@ -187,6 +187,21 @@ Result<void> encrypt_plain_copies(const DoctorSession& session) {
     }
   }
   return remove_copy(session.folder() / "copies-encrypted");  // Releases 0.3.0 and 0.4.0 marked this work with that file.
+}
+
+Result<void> encrypt_plain_unsent(const DoctorSession& session) {
+  std::error_code ignored;
+  const std::vector<std::filesystem::path> all(std::filesystem::directory_iterator(session.folder() / unsent_folder, ignored), {});
+  for (const std::filesystem::path& file : all) {
+    // A crash has left anything else, and no delivery waits with it.
+    if (!std::filesystem::is_regular_file(file, ignored) || file.has_extension()) {
+      std::filesystem::remove_all(file, ignored);
+    } else if (!CopyReader(file, &session.copies_key()).is_encrypted()) {
+      // The file may be a hard link to the doctor's own file, so it is replaced, and not written into.
+      TRY_VOID(encrypt_copy(file, file, session.copies_key()));
+    }
+  }
+  return {};
 }
 
 void index_by_patient(roles::WriteSet& step, const std::filesystem::path& written, Rng& rng) {
@@ -260,10 +275,11 @@ Result<void> check_may_read(const DoctorSession& session) {
 
 std::filesystem::path written_folder(const DoctorSession& session) { return session.folder() / received_folder / "written"; }
 
-std::string media_type_of_record(const std::filesystem::path& file, const SecretKey* key) {
-  const auto first = CopyReader(file, key).next();
-  const std::string_view beginning = first ? as_text(first->expose()).substr(0, 4096) : "";
-  const std::string type = fhir::media_type_of(as_bytes(beginning), file);
+std::string media_type_of_record(const std::filesystem::path& file, const SecretKey* key) { return media_type_of_record({file, key}); }
+
+std::string media_type_of_record(const DataFile& file) {
+  const std::string beginning = formats::file_part(file, 0, 4096).value_or("");
+  const std::string type = fhir::media_type_of(as_bytes(beginning), file.path());
   return type == "application/json" && beginning.starts_with(R"({"resourceType":"Bundle")") ? "application/fhir+json" : type;
 }
 

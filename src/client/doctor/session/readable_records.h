@@ -14,6 +14,9 @@
 
 namespace caduceus {
 
+// The folder in a doctor's folder that holds the signed records which no hospital has stored yet.
+constexpr const char* unsent_folder = "unsent";
+
 // Returns the folder that holds copies of the doctor's records, and of what other programs have written through the agent.
 [[nodiscard]] std::filesystem::path written_folder(const DoctorSession& session);
 // Copies of what other programs had written: whoever POSTs a resource may read it again. Each is named by its htxM.
@@ -24,7 +27,7 @@ namespace caduceus {
                                                  const TransactionHash& htxm);
 // Keeps a copy of a record, unless there is one. written_copy() finds it once the step is written.
 [[nodiscard]] Result<void> keep_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
-                                     const std::filesystem::path& file);
+                                     const DataFile& file);
 // Does the same by moving a file that was fetched into the agent's copies.
 [[nodiscard]] Result<void> adopt_copy(const DoctorSession& session, roles::WriteSet& step, const TransactionHash& htxm,
                                       const std::filesystem::path& file);
@@ -40,6 +43,8 @@ void remove_written_copies(const DoctorSession& session, std::span<const Transac
 [[nodiscard]] Result<void> copy_durably(const std::filesystem::path& from, const std::filesystem::path& to);
 // Encrypts the copies that earlier releases left plain. It reads no tables. After an interruption, call it again.
 [[nodiscard]] Result<void> encrypt_plain_copies(const DoctorSession& session);
+// Does the same for the records that wait in `unsent_folder`, whatever their size.
+[[nodiscard]] Result<void> encrypt_plain_unsent(const DoctorSession& session);
 // Indexes the rows and the copies that a backup or an earlier release has brought (core/roles/doctor/records/patient_index.h).
 void index_by_patient(roles::WriteSet& step, const std::filesystem::path& written, Rng& rng);
 
@@ -118,6 +123,7 @@ struct ReaderTerms {
 
 // Tells what a file is, by its first bytes.
 [[nodiscard]] std::string media_type_of_record(const std::filesystem::path& file, const SecretKey* key);
+[[nodiscard]] std::string media_type_of_record(const DataFile& file);
 
 // Returns a record's bytes. Errors: there is no file, it is too long, or somebody has changed it since it was fetched.
 [[nodiscard]] Checked<SecretBytes> read_unchanged(const ReadableRecord& record);

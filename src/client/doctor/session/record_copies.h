@@ -2,9 +2,9 @@
 // encrypted (docs/reference/formats.md, "A doctor's copies"); a file that the doctor asked for is plain.
 #pragma once
 
-#include <memory>
+#include <optional>
 
-#include "core/crypto/primitives/aead.h"
+#include "host/files/data_file_io.h"
 #include "host/store/large_file.h"
 
 namespace caduceus {
@@ -22,12 +22,8 @@ class CopyWriter {
   [[nodiscard]] Result<PartFile> finish() &&;
 
  private:
-  [[nodiscard]] Result<void> write_chunk(bool is_last);
-
   PartFile file_;
-  std::unique_ptr<StreamSealer> sealer_;
-  Bytes head_;  // until it is written
-  SecretBytes chunk_;
+  FileSealer sealer_;
 };
 
 // Reads a file of either kind. A file is taken for plain unless it was encrypted under this key.
@@ -35,24 +31,22 @@ class CopyReader {
  public:
   CopyReader(const std::filesystem::path& file, const SecretKey* key);
 
-  [[nodiscard]] bool is_encrypted() const { return opener_ != nullptr; }
+  [[nodiscard]] bool is_encrypted() const { return reader_ && reader_->is_encrypted(); }
   // Returns the record's size, or 0 if there is no such file.
-  [[nodiscard]] std::uint64_t size() const { return size_; }
+  [[nodiscard]] std::uint64_t size() const { return reader_ ? reader_->size() : 0; }
   // Returns up to 64 KiB, and nothing after the end. Errors: Reject::record_hash if the file is gone, or was changed.
   [[nodiscard]] Checked<SecretBytes> next();
   // Errors: as next(); Reject::too_long above `most` bytes.
   [[nodiscard]] Checked<SecretBytes> whole(std::uint64_t most);
 
  private:
-  [[nodiscard]] bool fill(ByteSpan bytes);
+  [[nodiscard]] Checked<SecretBytes> take(std::size_t most);
 
-  std::ifstream in_;
-  std::unique_ptr<StreamOpener> opener_;
-  std::uint64_t size_ = 0;
+  std::optional<DataFileReader> reader_;
   std::uint64_t read_ = 0;
 };
 
-// Writes an encrypted copy of a plain file, durably. The two may be the same.
-[[nodiscard]] Result<void> encrypt_copy(const std::filesystem::path& from, const std::filesystem::path& to, const SecretKey& key);
+// Writes an encrypted copy of a file, durably. The two may be the same.
+[[nodiscard]] Result<void> encrypt_copy(const DataFile& from, const std::filesystem::path& to, const SecretKey& key);
 
 }  // namespace caduceus

@@ -8,7 +8,6 @@
 #include "core/base/shown_text.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "host/fhir/file.h"
-#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
@@ -246,11 +245,9 @@ Result<Reported<WriteOutput>> withdraw(DoctorSession& session, const WithdrawInp
   if (const auto waiting = waiting_named(session, input)) return discard_waiting(session, *waiting);
   TRY(const Replaced replaced, find_replaced(session, input));
   const ImportedFiles files(session);
-  TRY(const auto folder, make_scratch(session));
-  const std::filesystem::path file = folder / "withdrawal.txt";
   const std::string text = session.say("The record {0}, \"{1}\", is withdrawn by the doctor who wrote it.\nReason: {2}\n"_t,
                                        {replaced.place, replaced.title, reason});
-  TRY_VOID(write_durably(file, as_bytes(text), IfExists::replace));
+  TRY(const DataFile file, make_scratch_file(session, "withdrawal.txt", as_bytes(text)));
   TRY(const fhir::Emr emr, fhir::import_file(file));
   const std::string title = shown_text(session.say("withdrawal of {0}: {1}"_t, {replaced.place, reason}), 256);
   TRY(Chart chart, find_chart(session, input.chart, replaced.htxm));

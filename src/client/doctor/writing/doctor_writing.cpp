@@ -20,23 +20,19 @@ namespace {
 
 // Reads the file once, for the hash that is signed and for the one by which the agent knows the bytes again.
 Result<PlannedRecord> read_record(DoctorSession& session, const RecordSource& source, const Secret<Bytes32>& digest_salt) {
-  TRY(RecordFile file, RecordFile::open(source.file));
+  TRY(DataFileReader file, open_record_file(source.file));
   const auto size = static_cast<std::uint32_t>(file.size());
   PlannedRecord planned{&source, {}, {}, {}};
   Result<void> read;
   planned.draft = roles::draft_record(
       [&](const Bytes32& salt) {
         RecordHasher signed_one(salt, size), known(digest_salt.expose(), size);
-        for (std::uint64_t offset = 0; offset < size;) {
-          const auto piece = file.read(offset, std::size_t{1} << 20U);
-          if (!piece) {
-            read = tl::unexpected(piece.error());
-            return Bytes32{};
-          }
-          signed_one.add(piece->expose());
-          known.add(piece->expose());
-          offset += piece->size();
-        }
+        read = file.for_each_piece([&](ByteView piece) {
+          signed_one.add(piece);
+          known.add(piece);
+          return Result<void>();
+        });
+        if (!read) return Bytes32{};
         planned.digest = known.finish();
         return signed_one.finish();
       },
@@ -46,7 +42,6 @@ Result<PlannedRecord> read_record(DoctorSession& session, const RecordSource& so
   planned.draft.size = size;
   planned.draft.title.value = source.title;
   planned.draft.media_type.value = source.media_type;
-  planned.draft.file.value = std::filesystem::absolute(source.file).string();
   return planned;
 }
 
@@ -55,7 +50,7 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
   std::vector<Bytes32> digests;
   std::vector<roles::RecordNote> notes;
   for (PlannedRecord& one : fresh) {
-    TRY_VOID(keep_file(session, one.draft));
+    TRY_VOID(keep_file(session, one.source->file, one.draft));
     drafts.push_back(std::move(one.draft));
     digests.push_back(one.digest);
     notes.push_back(one.source->note);
@@ -86,7 +81,8 @@ Result<roles::PendingDelivery> sign(DoctorSession& session, const Chart& chart, 
     const auto facts = chart.judged.refusal.empty() ? facts_in(source.subjects) : std::nullopt;
     if (facts) roles::learn_facts(change, chart.patient(), hashes[i], *facts);
     // Authors read their own records without a grant.
-    if (pending.drafts.items[i].size <= longest_copy_shown) TRY_VOID(keep_copy(session, change, hashes[i], source.file));
+    if (const roles::RecordDraft& draft = pending.drafts.items[i]; draft.size <= longest_copy_shown)
+      TRY_VOID(keep_copy(session, change, hashes[i], file_of(session, draft).named(source.file.path())));
   }
   TRY_VOID(session.write(change));
   std::error_code ignored;

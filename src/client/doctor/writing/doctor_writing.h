@@ -15,7 +15,7 @@ namespace caduceus {
 
 // A record that is to be written.
 struct RecordSource {
-  std::filesystem::path file;
+  DataFile file;
   std::string title;
   std::string date;  // as the file says it; may be empty
   std::string media_type;
@@ -69,6 +69,9 @@ enum class Purpose : std::uint8_t { write, check };
 // REQUIRES: ImportedFiles outlive the records.
 [[nodiscard]] Result<Sources> read_sources(DoctorSession& session, const SourceInput& input, Purpose purpose,
                                            const fhir::Recognise& recognise);
+// Does the same for files that may be temporary.
+[[nodiscard]] Result<Sources> import_sources(DoctorSession& session, std::vector<DataFile> files, const EmrWords& words, Purpose purpose,
+                                             const fhir::Recognise& recognise, const std::vector<std::uint64_t>& only = {});
 
 // The patient for whom records are written.
 struct ChartInput {

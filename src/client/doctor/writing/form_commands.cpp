@@ -15,7 +15,6 @@
 #include "host/fhir/forms.h"
 #include "host/fhir/labels.h"
 #include "host/fhir/validate.h"
-#include "host/store/durable_file.h"
 
 namespace caduceus {
 namespace {
@@ -138,11 +137,10 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
   const ImportedFiles files(session);
-  TRY(const auto folder, make_scratch(session));
-  RecordSource source{folder / "form.json", shown_text(day + " " + title, 256), day, "application/fhir+json", "", {}};
+  TRY(const DataFile file, make_scratch_file(session, "form.json", as_bytes(record)));
+  RecordSource source{file, shown_text(day + " " + title, 256), day, "application/fhir+json", "", {}};
   for (const std::string& word : keywords_of(entries_of(clinical::Resources(record), clinical::Formatter(session.language()), 0)))
     source.note.keywords.items.push_back({word});
-  TRY_VOID(write_durably(source.file, as_bytes(record), IfExists::replace));
   const Sources sources{{source}, {}};
   TRY_VOID(open_chart(session, chart, sources, false));
   auto written = write_records(session, chart, sources.records, Repeats::left_out);

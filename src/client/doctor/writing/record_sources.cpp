@@ -60,10 +60,11 @@ std::vector<LeftOut> left_out_in(const Session& session, const json& index) {
   return all;
 }
 
-Result<Sources> read_import(const Session& session, const std::filesystem::path& emr, const std::vector<std::uint64_t>& only) {
+// Takes the text of an import's index. `files` has the file of each record, or is empty if they are in the import's folder.
+Result<Sources> sources_in_index(const Session& session, const std::filesystem::path& emr, std::string_view text,
+                                 std::span<const DataFile> files, const std::vector<std::uint64_t>& only, Purpose purpose) {
   const auto path = emr / "index.json";
-  TRY(const SecretBytes bytes, read_whole(path, std::size_t{64} << 20U));
-  const auto index = parse_json(as_text(bytes.expose()), most_record_values);
+  const auto index = parse_json(text, most_record_values);
   const auto wrong = failure("{0} was not created by caduceus emr import"_t, {path.string()});
   if (!index.is_object() || !index.contains("records") || !index["records"].is_array()) return wrong;
   std::vector<RecordSource> all;
@@ -72,9 +73,10 @@ Result<Sources> read_import(const Session& session, const std::filesystem::path&
     const std::string file = text_in(record, "file"), media_type = text_in(record, "media_type");
     if (file.empty() || media_type.empty()) return wrong;
     // The file's name alone counts: an index does not reach into other folders.
-    all.push_back({emr / std::filesystem::path(file).filename(), shortened(text_in(record, "title"), 256), text_in(record, "date"),
-                   media_type, shortened(one_line(text_in(record, "patient")), 256), note_in(record)});
-    charsets[all.back().file] = text_in(record, "charset");
+    all.push_back({files.empty() ? DataFile(emr / std::filesystem::path(file).filename()) : files[all.size()],
+                   shortened(text_in(record, "title"), 256), text_in(record, "date"), media_type,
+                   shortened(one_line(text_in(record, "patient")), 256), note_in(record)});
+    charsets[all.back().file.location()] = text_in(record, "charset");
   }
   Sources sources{{}, left_out_in(session, index)};
   for (const std::uint64_t number : only) {
@@ -85,28 +87,13 @@ Result<Sources> read_import(const Session& session, const std::filesystem::path&
     sources.records.push_back(all[number]);
   }
   if (only.empty()) sources.records = std::move(all);
+  if (purpose == Purpose::write && sources.records.empty()) return failure("{0} has no records"_t, {emr.string()});
   if (sources.records.size() > 4096) return failure("at most 4,096 records at once: choose with --only"_t);
   for (RecordSource& source : sources.records) {
-    source.subjects = subjects_in(source.file, source.media_type, charsets[source.file]);
+    source.subjects = subjects_in(source.file, source.media_type, charsets[source.file.location()]);
     if (source.subjects.empty() && !source.patient.empty()) source.subjects.push_back({{source.patient}, {}, {}, {}, {}});
   }
   return sources;
-}
-
-// Imports the files into a folder that the next operation erases.
-Result<EmrFolder> import_files(DoctorSession& session, const SourceInput& input, Purpose purpose, const fhir::Recognise& recognise) {
-  TRY(const auto files, files_in(input.files).map(import_units));
-  TRY_VOID(input.words.check(files.size()));
-  TRY(const auto folder, make_scratch(session));
-  EmrFolder import(folder, purpose == Purpose::check ? EmrFolder::Files::linked : EmrFolder::Files::copied);
-  for (const auto& file : files) {
-    const auto imported = import_file(session, file, input.words, import, recognise);
-    if (imported) continue;
-    if (purpose == Purpose::write) return failure(imported.error());
-    import.fail(file.path(), imported.error());
-  }
-  TRY_VOID(import.finish());
-  return import;
 }
 
 struct CheckInput {
@@ -122,7 +109,7 @@ struct CheckInput {
 // Counts the resources of a record; 0 for what is no FHIR.
 std::size_t resources_in(const RecordSource& source) {
   if (source.media_type != "application/fhir+json") return 0;
-  const auto bytes = read_whole(source.file, fhir::most_records_size);
+  const auto bytes = read_data_file(source.file, fhir::most_records_size);
   if (!bytes) return 0;
   const json bundle = parse_json(as_text(bytes->expose()), most_record_values);
   return bundle.is_object() && bundle.contains("entry") ? bundle["entry"].size() : 0;
@@ -262,10 +249,28 @@ Result<void> SourceInput::check() const {
 
 Result<Sources> read_sources(DoctorSession& session, const SourceInput& input, Purpose purpose, const fhir::Recognise& recognise) {
   TRY_VOID(input.check());
-  TRY(const EmrFolder folder, input.emr.empty() ? import_files(session, input, purpose, recognise) : EmrFolder(input.emr));
-  TRY(Sources sources, read_import(session, folder.path(), input.only));
-  sources.samples = folder.samples();
-  if (purpose == Purpose::write && sources.records.empty()) return failure("{0} has no records"_t, {folder.path().string()});
+  if (input.emr.empty()) {
+    TRY(auto files, files_in(input.files, &session.copies_key()));  // A page's uploads are encrypted.
+    return import_sources(session, std::move(files), input.words, purpose, recognise, input.only);
+  }
+  TRY(const SecretBytes index, read_whole(input.emr / "index.json", std::size_t{64} << 20U));
+  return sources_in_index(session, input.emr, as_text(index.expose()), {}, input.only, purpose);
+}
+
+Result<Sources> import_sources(DoctorSession& session, std::vector<DataFile> files, const EmrWords& words, Purpose purpose,
+                               const fhir::Recognise& recognise, const std::vector<std::uint64_t>& only) {
+  const std::vector<ImportUnit> units = import_units(std::move(files));
+  TRY_VOID(words.check(units.size()));
+  TRY(const auto folder, make_scratch(session));
+  EmrFolder import(folder, EmrFolder::Kind::temporary);
+  for (const ImportUnit& unit : units) {
+    const auto imported = import_file(session, unit, words, import, recognise);
+    if (imported) continue;
+    if (purpose == Purpose::write) return failure(imported.error());
+    import.fail(unit.path(), imported.error());
+  }
+  TRY(Sources sources, sources_in_index(session, folder, import.index(), import.files(), only, purpose));
+  sources.samples = import.samples();
   return sources;
 }
 

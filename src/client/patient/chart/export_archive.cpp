@@ -8,7 +8,7 @@ namespace caduceus {
 Checked<std::vector<roles::patient::ExportFile>> unpack_export(const std::filesystem::path& file) {
   std::vector<roles::patient::ExportFile> files;
   if (formats::file_part(file, 0, 4).value_or("") != "PK\3\4") return files;
-  const std::variant<Bytes, std::filesystem::path> content = file;
+  const std::variant<Bytes, DataFile> content = file;
   formats::ZipArchive archive(content);
   const std::vector<formats::ZipArchive::Member> members = archive.members();
   if (members.empty()) return reject(Reject::document_damaged);

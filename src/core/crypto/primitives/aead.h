@@ -58,6 +58,11 @@ class StreamOpener : private StreamCipher {
   // Reject::truncated, too_long, stream_truncated, stream_after_last, sealed_invalid, not_canonical (an empty last chunk after others).
   [[nodiscard]] Checked<void> open_chunk(ByteView sealed, bool last, ByteSpan out);
   [[nodiscard]] bool finished() const { return finished_; }
+  // Makes the chunk of this index the next one, for a reader that wants only a range.
+  void seek(std::uint32_t index) {
+    index_ = index;
+    finished_ = false;
+  }
 
  private:
   bool opens(ByteView sealed, bool last, ByteSpan out);

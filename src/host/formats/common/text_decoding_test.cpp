@@ -140,7 +140,7 @@ TEST(text_decoding, a_long_text_is_checked_by_its_first_lines) {
   const TemporaryFolder folder;
   const FileGroup file{folder.path() / "long.txt"};
   const auto read = [&](const std::string& line) {
-    std::ofstream out(file.front());
+    std::ofstream out(file.front().path());
     for (std::size_t size = 0; size < 17U << 20U; size += line.size()) out << line;
     out.close();
     return read_any(file, {.charset = "GB18030"});

@@ -1,13 +1,14 @@
 // Reads the files of a ZIP archive with libzip, one at a time and only as far as asked. Nothing is written to disk.
 #pragma once
 
-#include <filesystem>
 #include <memory>
 #include <optional>
+#include <string>
 #include <variant>
 #include <vector>
 
 #include "core/base/bytes.h"
+#include "host/files/data_file.h"
 
 struct zip;
 
@@ -23,7 +24,8 @@ class ZipArchive {
   };
 
   // A damaged archive has no members. REQUIRES: the content outlives this.
-  explicit ZipArchive(const std::variant<Bytes, std::filesystem::path>& content);
+  explicit ZipArchive(const std::variant<Bytes, DataFile>& content);
+  ~ZipArchive();
 
   // Returns the files in the archive's order, without empty ones and those that a desktop keeps for itself.
   [[nodiscard]] std::vector<Member> members() const;
@@ -31,6 +33,9 @@ class ZipArchive {
   [[nodiscard]] std::optional<std::string> read(const Member& member, std::uint64_t most);
 
  private:
+  class FileSource;
+
+  std::unique_ptr<FileSource> file_;  // It outlives the archive, which reads from it.
   std::unique_ptr<zip, void (*)(zip*)> archive_;
 };
 

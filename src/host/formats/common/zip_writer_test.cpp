@@ -32,7 +32,7 @@ TEST(zip_writer, goes_beyond_4_gib_and_65535_files) {
   ASSERT_TRUE(writer.finish());
   out.close();
 
-  const std::variant<Bytes, std::filesystem::path> content = path;
+  const std::variant<Bytes, DataFile> content = path;
   ZipArchive archive(content);
   const auto members = archive.members();
   std::filesystem::remove(path);
