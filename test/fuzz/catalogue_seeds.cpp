@@ -76,6 +76,7 @@ void add_catalogues(const Corpus& corpus) {
   corpus.add_value("catalogue_answer", answer);
   page.tokens.items.emplace_back();
   corpus.add_value("catalogue_answer", answer, "spare_token");
+  corpus.add_value("stop_tags", roles::StopTags{{{roles::TaggedMedicine{{1, 1}, 2, 3}}}, {{3, 4}}});
 
   const auto author = must(roles::AuthorRequester::begin(ppub, doctor, w.licence, hospital, patient, {{{1, 1}}}, World::now, rng));
   corpus.add_value("author_request", author.request());

@@ -32,6 +32,8 @@ FUZZ_DECODER(catalogue_answer, roles::CatalogueAnswer) {
   }
 }
 
+FUZZ_DECODER(stop_tags, roles::StopTags) {}
+
 FUZZ_DECODER(author_request, roles::AuthorRequest) {
   accepted = roles::verify(world().parameters.signing, world().doctor.signing.verification_key(), value).has_value();
   CHECK(!accepted || value.records.items.size() == 1);
