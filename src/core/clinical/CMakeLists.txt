@@ -34,7 +34,7 @@ caduceus_test(clinical
   SOURCES lines/medicine_list_test.cpp merge/reports_test.cpp text/rtf_test.cpp
           chart_properties_test.cpp bedside_test.cpp merge/chart_test.cpp read/entry_test.cpp text/format_test.cpp read/person_test.cpp
           show/record_view_test.cpp merge/versions_test.cpp context_test.cpp select/ranking_test.cpp lines/summary_test.cpp
-          merge/visits_test.cpp open_orders_test.cpp
+          merge/visits_test.cpp open_orders_test.cpp select/disclosure_test.cpp
           lines/series_test.cpp text/units_test.cpp
           merge/updates_test.cpp text/search_terms_test.cpp text/typed_date_test.cpp
           merge/patient_statements_test.cpp show/plain_names_test.cpp select/proposal_test.cpp ${CMAKE_SOURCE_DIR}/test/clinical/charts.cpp

@@ -87,14 +87,17 @@ TEST(proposal, the_directions_of_a_medicine_disclose_the_condition_that_they_nam
   EXPECT_THAT(beside_a_hidden_diagnosis.dangers, testing::ElementsAre("Sertraline"));
 }
 
-TEST(proposal, the_reason_of_a_sensitive_record_is_hidden_unless_an_open_one_diagnoses_it) {
+TEST(proposal, the_reason_of_a_sensitive_record_is_hidden_unless_an_earlier_one_states_it) {
   const std::string reason = "'status':'active','reasonCode':[{'text':'HIV'}]";
   std::vector<Written> records{medicine("Statement", "Efavirenz", reason), medicine("Statement", "Dolutegravir", reason),
                                allergy("'code':{'text':'Abacavir'},'note':[{'text':'for HIV'}]")};
   EXPECT_EQ(ticks(records, {}, {0}), "--x");
   EXPECT_THAT(propose(chart_from(records), {}, {})[1].problems, ElementsAre("HIV"));
+  EXPECT_THAT(propose(chart_from(records), {}, as_withheld({0}))[2].hidden_names, ElementsAre("HIV")) << "It passes for safety.";
   records.emplace_back(condition("'code':{'text':'HIV'}"));
-  EXPECT_EQ(ticks(records, {}, {0}), "-xxx");
+  EXPECT_EQ(ticks(records, {}, {0}), "--x-");
+  std::ranges::rotate(records, records.end() - 1);
+  EXPECT_EQ(ticks(records, {}, {1}), "x-xx");
 }
 
 TEST(proposal, the_readers_own_records_answer_no_guess_and_free_no_other_record) {
