@@ -47,10 +47,14 @@ bool Disclosure::names_problem() const {
 }
 
 DisclosureJudge::DisclosureJudge(std::vector<JudgedRecord> records, JudgeOptions options, const Covers& covers)
-    : records_(std::move(records)), options_(options), order_(records_.size()), links_(records_.size()) {
+    : records_(std::move(records)),
+      options_(options),
+      is_tracking_(options.tracks_allergies),
+      order_(records_.size()),
+      links_(records_.size()) {
   for (JudgedRecord& one : records_) {
     if (one.is_by_reader && (one.standing == Standing::ordinary || one.standing == Standing::unshared)) one.standing = Standing::absent;
-    if (one.standing == Standing::withheld || one.standing == Standing::repeat || !one.hidden_elsewhere.items.empty()) has_secrets_ = true;
+    if (one.standing == Standing::withheld || one.standing == Standing::repeat || !one.hidden_elsewhere.items.empty()) is_tracking_ = true;
   }
   std::iota(order_.begin(), order_.end(), std::size_t{0});
   std::ranges::stable_sort(order_, {}, [&](std::size_t i) { return records_[i].batch; });
@@ -95,7 +99,7 @@ void DisclosureJudge::judge_all(const std::vector<HiddenName>& hidden_at_first, 
   known_ = {};
   for (const HiddenName& one : hidden_at_first)
     (one.kind == NameKind::diagnosis ? known_.diagnoses : known_.others).try_emplace(one.name, Hider{one.source.value(), one.cause});
-  if (has_secrets_) open_ticked_names();
+  if (is_tracking_) open_ticked_names();
   for (auto begin = order_.begin(); begin != order_.end();) {
     const auto end = std::find_if(begin, order_.end(), [&](std::size_t i) { return records_[i].batch != records_[*begin].batch; });
     judge_batch({begin, end}, covers);
@@ -130,8 +134,8 @@ void DisclosureJudge::judge_batch(std::span<const std::size_t> batch, const Cove
     for (const std::size_t i : batch) states_[i].is_had = false;
     while (std::ranges::count_if(batch, [&](std::size_t i) { return admit(i, covers); }) > 0) {
     }
-  } while (has_secrets_ && std::ranges::count_if(batch, [&](std::size_t i) { return keep_back(i); }) > 0);
-  if (!has_secrets_) return;
+  } while (is_tracking_ && std::ranges::count_if(batch, [&](std::size_t i) { return keep_back(i); }) > 0);
+  if (!is_tracking_) return;
   for (const std::size_t i : batch) remember(i);
   for (const std::size_t i : batch) {
     if (records_[i].replaces && records_[i].standing != Standing::absent) forget(*records_[i].replaces);
@@ -224,7 +228,7 @@ void DisclosureJudge::forget(std::size_t i) {
 Disclosure DisclosureJudge::assess(std::size_t i, bool is_version) const {
   const Standing standing = records_[i].standing;
   Disclosure found{.is_withheld = standing == Standing::withheld, .is_version = is_version};
-  if (!has_secrets_) return found;
+  if (!is_tracking_) return found;
   found.names = hidden_names_in(i, is_version);
   const auto updated = std::ranges::find_if(links_[i].updated, [&](std::size_t other) { return states_[other].is_kept_back; });
   if (!is_version && updated != links_[i].updated.end()) {
@@ -292,14 +296,18 @@ std::optional<HiddenName> DisclosureJudge::hidden(const Ingredient& ingredient, 
   return found;
 }
 
-// Applies rule 4. A correction of a record that is kept back never passes, since it says nearly the same.
-bool DisclosureJudge::is_safe(std::size_t i, const Disclosure& found) const {
-  if (found.updates && (is_strict() || found.updates == records_[i].replaces)) return false;
+bool DisclosureJudge::has_new_allergy(std::size_t record) const {
   const auto is_new = [&](const RecordFacts::Names& allergy) {
     return std::ranges::none_of(allergy.items, [&](const Name& key) { return first_holder(known_.allergies, key).has_value(); });
   };
+  return std::ranges::any_of(facts(record).allergies.items, is_new);
+}
+
+// Applies rule 4. A correction of a record that is kept back never passes, since it says nearly the same.
+bool DisclosureJudge::is_safe(std::size_t i, const Disclosure& found) const {
+  if (found.updates && (is_strict() || found.updates == records_[i].replaces)) return false;
   const bool has_diagnosis = std::ranges::count(found.names, NameKind::diagnosis, &HiddenName::kind) > 0;
-  if (std::ranges::any_of(facts(i).allergies.items, is_new) && (!is_strict() || !has_diagnosis)) return true;
+  if (has_new_allergy(i) && (!is_strict() || !has_diagnosis)) return true;
 
   const auto is_in_force = [&](const std::pair<std::size_t, std::uint32_t>& entry) {
     return states_[entry.first].is_had && !records_[entry.first].is_delayed && !first_holder(known_.ended, entry);

@@ -62,6 +62,7 @@ struct JudgeOptions {
   bool holds_stops = true;
   // Judges each record by the names that are hidden at the end, as a wallet does. Otherwise no record changes an earlier batch's verdict.
   bool looks_back = false;
+  bool tracks_allergies = false;  // even if nothing is withheld, for a caller that asks has_new_allergy()
 };
 
 enum class NameKind : std::uint8_t { diagnosis, reason, medicine };
@@ -102,6 +103,9 @@ class DisclosureJudge {
   [[nodiscard]] const Disclosure& verdict(std::size_t record) const { return states_.at(record).verdict; }
   // False for a record whose batch has not been reached.
   [[nodiscard]] bool reader_has(std::size_t record) const { return states_.at(record).is_had; }
+  // Says whether a record of the batch that is being judged has an allergy in force to a substance to which no earlier record has one.
+  // REQUIRES: JudgeOptions::tracks_allergies, or something is withheld.
+  [[nodiscard]] bool has_new_allergy(std::size_t record) const;
 
   // Returns the names that are hidden at the end, except those that are hidden elsewhere. A medicine has one for each of its keys.
   [[nodiscard]] std::vector<HiddenName> hidden_names() const;
@@ -162,7 +166,7 @@ class DisclosureJudge {
 
   std::vector<JudgedRecord> records_;
   JudgeOptions options_;
-  bool has_secrets_ = false;
+  bool is_tracking_ = false;  // Without a secret, every record passes and no name is noted.
   std::vector<std::size_t> order_;
   std::vector<Links> links_;
   std::vector<State> states_;

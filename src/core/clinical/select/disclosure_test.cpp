@@ -59,7 +59,9 @@ class File {
       records.push_back({&*analysed_[i].facts, analysed_[i].source.sequence, i, standings.contains(i) ? standings.at(i) : ordinary});
   }
 
-  [[nodiscard]] std::string verdicts(JudgeOptions options = {}) const { return letters_of(DisclosureJudge(records, options), records.size()); }
+  [[nodiscard]] std::string verdicts(JudgeOptions options = {}) const {
+    return letters_of(DisclosureJudge(records, options), records.size());
+  }
 
   std::vector<JudgedRecord> records;
 
@@ -81,8 +83,12 @@ std::string verdicts(const std::vector<Written>& written, const Standings& stand
 }
 
 TEST(disclosure, a_name_stays_hidden_until_a_tick) {
-  const std::vector<Written> records{hiv_care(), prescribed("dolutegravir 25 mg"), diagnosed("HIV infection"), prescribed("Dolutegravir"),
-                                     remark("Known HIV infection"), prescribed("Aspirin")};
+  const std::vector<Written> records{hiv_care(),
+                                     prescribed("dolutegravir 25 mg"),
+                                     diagnosed("HIV infection"),
+                                     prescribed("Dolutegravir"),
+                                     remark("Known HIV infection"),
+                                     prescribed("Aspirin")};
   EXPECT_EQ(verdicts(records, {}), "xxxxxx");
   EXPECT_EQ(verdicts(records), "w----x");
   EXPECT_EQ(verdicts(records, {{0, withheld}, {1, ticked}}), "wx-x-x");
@@ -91,7 +97,8 @@ TEST(disclosure, a_name_stays_hidden_until_a_tick) {
 }
 
 TEST(disclosure, a_verdict_names_its_cause) {
-  const Chart chart = chart_from({prescribed("Aspirin"), hiv_care(), prescribed_for("Efavirenz", "HIV infection"), prescribed("Efavirenz")});
+  const Chart chart =
+      chart_from({prescribed("Aspirin"), hiv_care(), prescribed_for("Efavirenz", "HIV infection"), prescribed("Efavirenz")});
   const ChartFacts facts(chart);
   const DisclosureJudge judge(facts.judged(as_withheld({1})), {.looks_back = true});
   EXPECT_THAT(facts.shown(judge.verdict(2).names), testing::Contains("HIV infection"));
@@ -140,7 +147,8 @@ TEST(disclosure, neither_an_earlier_reason_nor_an_earlier_mention_opens_a_diagno
 TEST(disclosure, a_letter_repeats_a_medicine) {
   EXPECT_EQ(verdicts({hiv_care(), remark("Continue DOLUTEGRAVIR."), remark("Continue aspirin")}), "w-x");
   EXPECT_EQ(verdicts({prescribed("富马酸喹硫平片"), remark("继续服用喹硫平。")}), "w-");
-  EXPECT_EQ(verdicts({bundle({prescribed("Potassium chloride"), prescribed("Normal saline")}), remark("Potassium chloride is normal")}), "wx");
+  EXPECT_EQ(verdicts({bundle({prescribed("Potassium chloride"), prescribed("Normal saline")}), remark("Potassium chloride is normal")}),
+            "wx");
   EXPECT_EQ(verdicts({prescribed("Hydrocortisone cream"), prescribed("Hydrocortisone tablets")}), "wx");
 }
 
