@@ -168,6 +168,22 @@ export const longTermTherapies: Therapy[] = [
   ),
 ];
 
+/** A year has one of these only if it is played with a secret. */
+export const sensitiveTherapies: Therapy[] = [
+  therapy(
+    diagnosis('B20', '86406008', 'Human immunodeficiency virus infection', '人类免疫缺陷病毒感染', 'Human immunodeficiency virus disease'),
+    drug(['dolutegravir', '多替拉韦'], 'Tivicay', 'tablet', { '50 mg': '1433873' }, [daily], rash),
+  ),
+  therapy(
+    diagnosis('F32.9', '370143000', 'Major depressive disorder', '抑郁症', 'Major depressive disorder, single episode, unspecified'),
+    drug(['sertraline', '舍曲林'], 'Zoloft', 'tablet', { '50 mg': '312941' }, [daily], lowSodium),
+  ),
+  therapy(
+    diagnosis('F11.20', '75544000', 'Opioid dependence', '阿片类物质依赖', 'Opioid dependence, uncomplicated'),
+    drug(['methadone', '美沙酮'], 'Dolophine', 'tablet', { '10 mg': '864706' }, [twice], slowPulse),
+  ),
+];
+
 export const shortCourses: Therapy[] = [
   therapy(
     diagnosis('J01.90', '15805002', 'Acute sinusitis', '急性鼻窦炎', 'Acute sinusitis, unspecified'),

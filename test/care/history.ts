@@ -1,4 +1,5 @@
 // Gives each hospital of a year a sender, and puts their messages into the order in which they arrive.
+import type { Therapy } from './catalogue.ts';
 import { Dice } from './dice.ts';
 import type { CareEvent, Day, Hospital, Year } from './events.ts';
 import type { Message, Person, Sender } from './sender.ts';
@@ -26,6 +27,8 @@ export interface Setting {
   patient?: Person;
   /** What all hospitals have in common, whatever the seed draws. */
   style?: Partial<Style>;
+  /** A sensitive therapy that begins during the year. */
+  secret?: Therapy;
 }
 
 /** Dates the days from `today`, which is YYYY-MM-DD. */
@@ -33,7 +36,7 @@ export const calendarOf = (today: string) => (day: Day) => new Date(Date.parse(t
 
 export function historyOf(seed: number, setting: Setting): History {
   const { date, senders = allSenders, patient = { given: 'Ines', family: 'Vartan', birthDate: '1955-06-17', gender: 'female' } } = setting;
-  const year = yearOf(seed);
+  const year = yearOf(seed, setting.secret);
   const delays = new Dice(`care/${seed}/delays`);
   const zone = delays.pick(['+00:00', '+08:00', '-05:00']);
   const install = (hospital: Hospital, index: number) => {

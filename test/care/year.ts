@@ -105,6 +105,14 @@ class Care {
     this.events.push({ kind: 'dispense', hospital, day: this.day, order, daysOfSupply });
   }
 
+  /** Plays a visit that finds and treats one illness, and nothing else. */
+  visitFor(hospital: Hospital, therapy: Therapy) {
+    const changes: Changes = { stops: [], orders: [] };
+    this.diagnose(therapy.diagnosis, this.day);
+    this.prescribe(hospital, therapy, this.regimenOf(this.dice.pick(therapy.drugs)), changes);
+    this.endVisit(hospital, [therapy.diagnosis], changes);
+  }
+
   /** Plays a stay, which is still running if it reaches today. */
   stay(hospital: Hospital) {
     const encounter = this.encounter(this.dice.some(reasonsForAdmission, this.dice.between(1, 2)));
@@ -277,16 +285,21 @@ function reasonForDose({ products, doses }: Drug, from: Regimen, to: Regimen): W
   return rank(to) > rank(from) ? ['Dose increased', '加量'] : ['Dose reduced', '减量'];
 }
 
-export function yearOf(seed: number): Year {
+/** With a `secret`, one visit at any of the hospitals begins that therapy, and the year goes on as usual. */
+export function yearOf(seed: number, secret?: Therapy): Year {
   const dice = new Dice(`care/${seed}`);
   const care = new Care(dice);
   const { hospitals, events } = care;
   care.firstVisit(hospitals[0] as Hospital);
   // One year in eight ends with an admission of the last days, which may still be running.
   const lastDay = dice.chance(1 / 8) ? -dice.between(1, 5) : undefined;
-  for (let days = dice.between(5, 60); care.day + days < (lastDay === undefined ? 0 : -20); days = dice.between(5, 60)) {
+  const secretFrom = secret ? -dice.between(100, 340) : 0;
+  for (let days = dice.between(5, 60), untold = secret; care.day + days < (lastDay === undefined ? 0 : -20); days = dice.between(5, 60)) {
     care.wait(days);
-    if (dice.chance(0.15)) care.stay(dice.pick(hospitals.length > 1 ? hospitals.slice(1) : hospitals));
+    if (untold && care.day >= secretFrom) {
+      care.visitFor(dice.pick(hospitals), untold);
+      untold = undefined;
+    } else if (dice.chance(0.15)) care.stay(dice.pick(hospitals.length > 1 ? hospitals.slice(1) : hospitals));
     else care.visit(dice.pick(hospitals));
   }
   if (lastDay !== undefined) {

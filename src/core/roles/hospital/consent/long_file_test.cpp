@@ -92,6 +92,20 @@ TEST_F(LongFileTest, FactsOfAnotherDerivationAreFoundAgain) {
   EXPECT_EQ(states(), "x");
 }
 
+TEST_F(LongFileTest, FactsOfAnEarlierReleaseAreKeptByTheMigration) {
+  constexpr std::uint32_t records = 1100;
+  const clinical::RecordFacts old{.is_labelled = true, .diagnoses = {{{"hiv"}}}, .derivation = 3};
+  const Bytes whole = encode(old);
+  const ByteView as_released = ByteView(whole).first(whole.size() - (3 * encode(clinical::RecordFacts::Names{}).size()));
+  for (std::uint32_t i = 1; i <= records; ++i)
+    step.put_bytes(record_facts.id, encode(std::pair(patient, RecordPlace{i, 1})), SecretBytes(as_released));
+  const Bytes second_part = extend_older_facts(step, {});
+  ASSERT_FALSE(second_part.empty());
+  EXPECT_TRUE(extend_older_facts(step, second_part).empty());
+  EXPECT_EQ(extend_older_facts(step, {}), second_part) << "A part that is repeated changes nothing.";
+  for (std::uint32_t i = 1; i <= records; ++i) ASSERT_EQ(encode(step.get(record_facts, {patient, {i, 1}}).value()), whole) << i;
+}
+
 TEST_F(LongFileTest, LettersBuryNoMedicine) {
   write(taking("Warfarin"));
   store({"A letter"}, {{{{"Allergy clinic"}}}, {}, false});
