@@ -305,7 +305,8 @@ bool DisclosureJudge::has_new_allergy(std::size_t record) const {
 
 // Applies rule 4. A correction of a record that is kept back never passes, since it says nearly the same.
 bool DisclosureJudge::is_safe(std::size_t i, const Disclosure& found) const {
-  if (found.updates && (is_strict() || found.updates == records_[i].replaces)) return false;
+  const auto replaced = records_[i].replaces;
+  if ((found.updates && is_strict()) || (replaced && states_[*replaced].is_kept_back)) return false;
   const bool has_diagnosis = std::ranges::count(found.names, NameKind::diagnosis, &HiddenName::kind) > 0;
   if (has_new_allergy(i) && (!is_strict() || !has_diagnosis)) return true;
 
