@@ -59,7 +59,7 @@ struct RecordCircumstances {
   bool was_held = false;              // The patient could not see it when the grant was made.
   bool is_version_of_shared = false;  // It is a new version of records that the reader can all decrypt.
   bool is_moved = false;              // It has got its number by a move or a succession.
-  bool corrects_closed = false;       // It corrects or withdraws a record that the reader cannot decrypt.
+  bool corrects_closed = false;       // It corrects or withdraws an old, withheld or moved record, or a correction of one.
 };
 
 struct Grant {

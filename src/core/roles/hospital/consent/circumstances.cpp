@@ -1,5 +1,7 @@
 #include "core/roles/hospital/consent/circumstances.h"
 
+#include <functional>
+
 #include "core/roles/grant_messages.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/holds.h"
@@ -8,47 +10,63 @@
 namespace caduceus::roles {
 namespace {
 
-// Returns the patient's records that this one is a version of: the one that it replaces, or else those that its facts name.
-std::vector<RecordPlace> predecessors_of(const WriteSet& step, const Identity& patient, const HeldRecord& record) {
-  if (const auto& note = record.note.value; note && note->replaces) {
-    const auto replaced = step.get(held_records, *note->replaces);
-    if (replaced && step.get(records_by_place, {patient, replaced->place}) == note->replaces) return {replaced->place};
-  }
+// Returns the patient's record that this one corrects or withdraws.
+std::optional<RecordPlace> replaced_place(const WriteSet& step, const HeldRecord& record) {
+  const auto& note = record.note.value;
+  const auto replaced = note && note->replaces ? step.get(held_records, *note->replaces) : std::nullopt;
+  if (!replaced || step.get(records_by_place, {record.patient, replaced->place}) != note->replaces) return std::nullopt;
+  return replaced->place;
+}
+
+// Returns the patient's records of which this one, by its facts, holds only new versions.
+std::vector<RecordPlace> versioned_places(const WriteSet& step, const HeldRecord& record) {
   std::vector<RecordPlace> all;
-  const clinical::RecordFacts facts = step.get(record_facts, {patient, record.place}).value_or(clinical::RecordFacts{});
+  const clinical::RecordFacts facts = step.get(record_facts, {record.patient, record.place}).value_or(clinical::RecordFacts{});
   for (const std::uint64_t number : facts.version_of.items) {
     const RecordPlace place = place_of_fact(number);
-    if (step.get(records_by_place, {patient, place})) all.push_back(place);
+    if (step.get(records_by_place, {record.patient, place})) all.push_back(place);
   }
   return all;
 }
 
 struct TracedRecord {
   RecordCircumstances circumstances{};
+  std::optional<RecordPlace> replaced{};
   std::vector<RecordPlace> predecessors{};
-  bool is_decryptable = false;
 };
+using TracedRecords = std::map<RecordPlace, TracedRecord>;
 
-// Reads these records and, as far as it matters, their earlier versions. It leaves `is_version_of_shared` unset.
-std::map<RecordPlace, TracedRecord> trace_versions(const WriteSet& step, const Policy& policy, const OpenTerms& open,
-                                                   std::vector<RecordPlace> unread) {
+// Reads these records and, as far as it matters, their earlier versions. It leaves unset what depends on those versions.
+TracedRecords trace_versions(const WriteSet& step, const Policy& policy, const OpenTerms& open, std::vector<RecordPlace> unread) {
   const Bytes32 id = policy_hash(policy);
-  std::map<RecordPlace, TracedRecord> traced;
+  TracedRecords traced;
   while (!unread.empty()) {
     const RecordPlace place = unread.back();
     unread.pop_back();
     if (traced.contains(place)) continue;
     TracedRecord& one = traced[place];
-    one.is_decryptable = can_decrypt(open, place, {});
-    const auto htxm = one.is_decryptable ? std::nullopt : step.get(records_by_place, {policy.patient, place});
+    const auto htxm = open.terms.is_chosen(place) ? std::nullopt : step.get(records_by_place, {policy.patient, place});
     if (!htxm) continue;
+    const HeldRecord record = step.get(held_records, *htxm).value();
     one.circumstances = {.is_released = has_choice(step, policy.patient, released_subject(id, *htxm)),
-                         .was_held = hold_of(step, *htxm).was_held_at(policy.not_before + request_window)};
-    one.is_decryptable = can_decrypt(open, place, one.circumstances);
-    if (!one.is_decryptable) one.predecessors = predecessors_of(step, policy.patient, step.get(held_records, *htxm).value());
+                         .was_held = hold_of(step, *htxm).was_held_at(policy.not_before + request_window),
+                         .is_moved = was_moved(step, policy.hospital, record)};
+    if (one.circumstances.is_released) continue;
+    one.replaced = replaced_place(step, record);
+    if (one.replaced) one.predecessors = {*one.replaced};
+    if (!one.replaced && !open.terms.follows()) one.predecessors = versioned_places(step, record);
     unread.insert(unread.end(), one.predecessors.begin(), one.predecessors.end());
   }
   return traced;
+}
+
+// Sets a circumstance wherever `holds` says so. A version may come before its predecessor, so it repeats until nothing is added.
+void spread(TracedRecords& traced, bool RecordCircumstances::* circumstance, const std::function<bool(const TracedRecord&)>& holds) {
+  for (bool has_added = true; std::exchange(has_added, false);) {
+    for (auto& [place, one] : traced) {
+      if (!(one.circumstances.*circumstance) && holds(one)) one.circumstances.*circumstance = has_added = true;
+    }
+  }
 }
 
 }  // namespace
@@ -57,18 +75,19 @@ bool can_decrypt(const OpenTerms& open, const RecordPlace& place, const RecordCi
   return open.terms.is_chosen(place) || !needs_record_key(open.terms, open.withheld, place, circumstances);
 }
 
+bool is_closed(const OpenTerms& open, const RecordPlace& place, RecordCircumstances circumstances) {
+  circumstances.is_version_of_shared = true;
+  return !can_decrypt(open, place, circumstances);
+}
+
 std::vector<RecordCircumstances> circumstances_of(const WriteSet& step, const Policy& policy, const OpenTerms& open,
                                                   std::span<const RecordPlace> records) {
-  std::map<RecordPlace, TracedRecord> traced = trace_versions(step, policy, open, {records.begin(), records.end()});
-  const auto is_shared = [&](const RecordPlace& place) { return traced.at(place).is_decryptable; };
-  // A version may come before its predecessor within one batch. Each round only adds, so the loop ends.
-  for (bool has_added = true; std::exchange(has_added, false);) {
-    for (auto& [place, one] : traced) {
-      if (one.circumstances.is_version_of_shared || one.predecessors.empty() || !std::ranges::all_of(one.predecessors, is_shared)) continue;
-      one.circumstances.is_version_of_shared = has_added = true;
-      one.is_decryptable = can_decrypt(open, place, one.circumstances);
-    }
-  }
+  TracedRecords traced = trace_versions(step, policy, open, {records.begin(), records.end()});
+  spread(traced, &RecordCircumstances::corrects_closed,
+         [&](const TracedRecord& one) { return one.replaced && is_closed(open, *one.replaced, traced.at(*one.replaced).circumstances); });
+  const auto is_shared = [&](const RecordPlace& place) { return can_decrypt(open, place, traced.at(place).circumstances); };
+  spread(traced, &RecordCircumstances::is_version_of_shared,
+         [&](const TracedRecord& one) { return !one.predecessors.empty() && std::ranges::all_of(one.predecessors, is_shared); });
   std::vector<RecordCircumstances> found;
   found.reserve(records.size());
   for (const RecordPlace& place : records) found.push_back(traced.at(place).circumstances);

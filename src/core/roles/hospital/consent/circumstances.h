@@ -7,11 +7,13 @@
 
 namespace caduceus::roles {
 
-// Returns the circumstances of these records under a catalogue grant, in their order. It reads nothing for a record that the reader can
-// decrypt without any, and otherwise only that record and its earlier versions.
+// Returns the circumstances of these records under a catalogue grant, in their order. It reads nothing for a chosen record, and otherwise
+// only the record and its earlier versions.
 [[nodiscard]] std::vector<RecordCircumstances> circumstances_of(const WriteSet& step, const Policy& policy, const OpenTerms& open,
                                                                 std::span<const RecordPlace> records);
 // Says whether the reader could decrypt a record if the hospital sent it.
 [[nodiscard]] bool can_decrypt(const OpenTerms& open, const RecordPlace& place, const RecordCircumstances& circumstances);
+// Says whether the reader could not decrypt a record even if it were a version of shared ones. That also holds for its corrections.
+[[nodiscard]] bool is_closed(const OpenTerms& open, const RecordPlace& place, RecordCircumstances circumstances);
 
 }  // namespace caduceus::roles
