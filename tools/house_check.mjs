@@ -89,7 +89,7 @@ const largestCycles = {
   'src/client/patient/emergency': 3, 'src/client/patient/records': 3, 'src/core/base': 2,
   'src/core/clinical/merge': 3, 'src/core/clinical/read': 2, 'src/core/clinical/text': 3, 'src/core/crypto': 2,
   'src/core/crypto/primitives': 3, 'src/core/roles/doctor/records': 13, 'src/core/roles/hospital/emergency': 5,
-  'src/core/roles/hospital/lifecycle': 3, 'src/core/roles/hospital/patients': 5, 'src/core/roles/hospital/records': 15,
+  'src/core/roles/hospital/lifecycle': 3, 'src/core/roles/hospital/patients': 5, 'src/core/roles/hospital/records': 14,
   'src/core/roles/hospital/restore': 2, 'src/core/roles/patient': 3, 'src/core/roles/patient/audit': 4,
   'src/core/roles/patient/emergency': 2, 'src/core/roles/patient/records': 7, 'src/core/roles/people': 2, 'src/core/sup/state': 10,
   'src/core/trie': 3, 'src/host/fhir': 9, 'src/host/formats': 6, 'src/host/formats/cda': 2, 'src/host/formats/common': 2,

@@ -77,8 +77,6 @@ TEST(open_orders, repeats_do_not_lengthen_the_summary_and_many_orders_do_not_len
 TEST(open_orders, one_for_a_withheld_illness_is_not_shared_as_an_alert_would_be) {
   const std::string reason = "'status':'active','reasonCode':[{'text':'HIV disease'}]", test = order_in_words("Viral load", 3, reason);
   EXPECT_TRUE(propose(chart_from({medicine("Request", "Dolutegravir", reason), test}), {}, as_withheld({0})).at(1).is_sensitive);
-  EXPECT_FALSE(has_allergy_or_alert(facts_of_record(test)));
-  EXPECT_TRUE(has_allergy_or_alert(facts_of_record(order_in_words("DNR", 3, reason))));
 }
 
 }  // namespace

@@ -59,6 +59,14 @@ TEST_F(CatalogueGrantTest, AnUntickedRecordStaysClosedBeyondTheWalletsCursor) {
   EXPECT_TRUE(can_decrypt(given, {1, 5}, {.is_released = true}));
 }
 
+TEST_F(CatalogueGrantTest, AMovedRecordAndACorrectionOfAClosedOneStayClosedUnderAGrantThatFollows) {
+  const CatalogueGrant given = catalogue_grant(1);
+  EXPECT_FALSE(can_decrypt(given, {2, 1}, {.is_version_of_shared = true, .is_moved = true}));
+  EXPECT_FALSE(can_decrypt(given, {2, 1}, {.corrects_closed = true}));
+  EXPECT_TRUE(can_decrypt(given, {2, 1}, {.is_released = true, .is_moved = true, .corrects_closed = true}));
+  EXPECT_TRUE(can_decrypt(given, {1, 2}, {.is_moved = true, .corrects_closed = true})) << "chosen";
+}
+
 TEST_F(CatalogueGrantTest, UnderAGrantThatDoesNotFollowALaterRecordOpensOnlyAsAVersionOrIfReleased) {
   const CatalogueGrant given = catalogue_grant();
   EXPECT_FALSE(can_decrypt(given, {2, 1}));

@@ -24,7 +24,7 @@ caduceus_library(hospital_roles
   HEADERS hospital/state/console_page.h hospital/state/counts.h hospital/state/emergency_rows.h hospital/state/endings.h
           hospital/state/due_excerpts.h hospital/state/lost_periods.h hospital/emergency/excerpt_selection.h hospital/emergency/own_excerpts.h
           hospital/state/known_rights.h hospital/state/name_changes.h hospital/state/patient_rows.h hospital/state/plain_handlers.h
-          hospital/state/tables.h hospital/state/bars.h
+          hospital/state/name_match_rows.h hospital/state/tables.h hospital/state/bars.h
           hospital/state/excerpt_list.h hospital/state/inherited_excerpt_rows.h hospital/emergency/excerpt_reads.h
           hospital/restore/inherited_excerpts.h
           hospital/mail/notices.h hospital/mail/notification_addresses.h hospital/mail/notifications.h
@@ -64,7 +64,7 @@ caduceus_library(hospital_roles
           hospital/records/file_analysis.cpp hospital/records/file_ranking.cpp hospital/records/hidden_records.cpp
           hospital/records/history.cpp hospital/records/holds.cpp hospital/records/hospital_deliveries.cpp
           hospital/records/hospital_publishing.cpp hospital/records/hospital_records.cpp hospital/records/intake.cpp
-          hospital/records/key_holders.cpp hospital/records/mail_limit.cpp hospital/records/opaque_log.cpp
+          hospital/records/key_holders.cpp hospital/records/hidden_names.cpp hospital/records/mail_limit.cpp hospital/records/opaque_log.cpp
           hospital/records/patient_documents.cpp hospital/records/patient_file.cpp
           hospital/records/renewals.cpp hospital/records/search_index.cpp hospital/records/service_records.cpp
           hospital/patients/desk_codes.cpp hospital/patients/hospital_patients.cpp hospital/patients/hospital_sealed_backups.cpp
@@ -150,6 +150,7 @@ caduceus_test(roles
           excerpt_test.cpp hospital/emergency/own_excerpts_test.cpp hospital/restore/inherited_excerpts_test.cpp
           hospital/consent/emergency_cover_test.cpp hospital/consent/stop_keys_test.cpp
           hospital/consent/catalogues_test.cpp hospital/consent/coverage_test.cpp hospital/consent/long_file_test.cpp
+          hospital/consent/name_tags_test.cpp hospital/consent/older_terms_test.cpp
           hospital/lifecycle/console_requests_test.cpp hospital/mail/notifications_test.cpp hospital/patients/numbers_test.cpp
           hospital/patients/missing_care_test.cpp hospital/state/bars_test.cpp
           hospital/lifecycle/orders_test.cpp hospital/lifecycle/standings_test.cpp hospital/patients/paper_entries_test.cpp

@@ -203,11 +203,6 @@ Texts indications_of(const Entry& entry) {
   return all;
 }
 
-bool has_allergy_or_alert(const RecordFacts& facts) {
-  return (facts.topics & urgent_topics) != 0 &&
-         std::ranges::any_of(facts.ranked.items, [](const RankedEntry& one) { return one.rank <= Rank::alert; });
-}
-
 void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts) {
   names.insert(facts.mentions.items.begin(), facts.mentions.items.end());
   for (const RecordFacts::Ingredient& one : facts.ingredients.items) names.insert(one.keys.items.begin(), one.keys.items.end());

@@ -72,8 +72,6 @@ struct RecordFacts {
   }
 };
 
-// Says whether a record has one of the urgent_topics by more than an unclassified order, which may be a test for a withheld illness.
-[[nodiscard]] bool has_allergy_or_alert(const RecordFacts& facts);
 // Adds the problems, ingredients and allergens that a record names.
 void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts);
 // Returns what keeps other records held back once this one is erased: its label, its links, and those of its problems,

@@ -256,6 +256,7 @@ void RecordCatalogues::start() {
     roles::WriteSet step = context_.step();
     next_right_ = roles::sweep_catalogues(step, next_right_, context_.now());
     next_team_ = roles::sweep_team_grants(step, next_team_, context_.now());
+    next_names_ = roles::sweep_hidden_names(step, next_names_, context_.now());
     next_bars_ = roles::sweep_bars(step, next_bars_, context_.now());
     roles::release_due_holds(step, std::min(context_.now(), context_.chains().heights().sup_time));
     if (!step.writes().empty()) context_.write(step, [] {});

@@ -35,7 +35,7 @@ class RecordCatalogues {
   RecordLetters& letters_;
   roles::VerifiedLicences licences_;
   roles::StampCache stamps_;
-  roles::ConsoleCursor next_file_, next_right_, next_team_;
+  roles::ConsoleCursor next_file_, next_right_, next_team_, next_names_;
   Bytes next_bars_;
 };
 

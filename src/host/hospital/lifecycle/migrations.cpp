@@ -4,6 +4,7 @@
 #include <iostream>
 
 #include "core/clinical/read/original.h"
+#include "core/roles/hospital/audit/earlier_log.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/file_analysis.h"
@@ -35,6 +36,17 @@ Result<Bytes> queue_patient_files(roles::WriteSet& step, const Bytes& from, Time
 }
 static_assert(clinical::derivation_version == 5, "a new derivation outdates all outlines: append queue_patient_files to the list again");
 
+// Notes the batches that hold the records which have moved from another identity.
+Result<Bytes> note_moved_batches(roles::WriteSet& step, const Bytes& from, Time /*now*/) {
+  constexpr std::size_t records_at_once = 1024;
+  roles::ConsoleCursor next;
+  for (const auto& [former, htxm] : roles::read_page(step, roles::former_places, {}, {from}, next, records_at_once)) {
+    if (const auto record = step.get(roles::held_records, htxm))
+      step.put(roles::moved_batches, {record->patient, record->place.batch}, Byte{1});
+  }
+  return next.value;
+}
+
 // Only append to this list: a position in it is a format number on disk.
 constexpr TableMigrations<Time> hospital_migrations{
     [](roles::WriteSet& step, const Bytes& from, Time now) -> Result<Bytes> { return roles::list_older_moves(step, from, now); },
@@ -44,6 +56,7 @@ constexpr TableMigrations<Time> hospital_migrations{
     queue_patient_files,  // for derivation 4
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::extend_older_facts(step, from); },
     queue_patient_files,  // for derivation 5
+    note_moved_batches,
 };
 
 }  // namespace

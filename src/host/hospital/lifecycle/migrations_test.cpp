@@ -3,9 +3,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/roles/hospital/audit/earlier_log.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
+#include "core/roles/hospital/records/patient_file.h"
 #include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/mailbox.h"
 #include "core/roles/storage/long_value.h"
@@ -85,12 +87,28 @@ TEST_F(HospitalMigrations, reach_every_row_although_the_node_is_killed_after_eac
     KilledStore run(disk, 1);
     if (migrate_hospital_store("DIR", run, key())) break;
   }
-  EXPECT_EQ(starts, 3U + 1U + 2U + 3U + 3U) << "the parts of the five migrations";
-  EXPECT_EQ(format_of(tables).number, 5U);
+  EXPECT_EQ(starts, 3U + 1U + 2U + 3U + 3U + 1U + 3U + 1U) << "the parts of the eight migrations";
+  EXPECT_EQ(format_of(tables).number, 8U);
   EXPECT_EQ(rows_of(roles::predecessors.id), 2100U);
   EXPECT_EQ(rows_of(roles::name_moves.id), 2100U);
   EXPECT_EQ(rows_of(roles::rows_to_move.id), 20U);
   EXPECT_EQ(rows_of(roles::changed_files.id), 2100U);
+}
+
+TEST_F(HospitalMigrations, note_the_batch_of_a_moved_record) {
+  roles::HeldRecord moved;
+  moved.patient = patient(1, 2);
+  moved.place = {7, 2};
+  moved.terms = {roles::desk(), {Role::hospital, {"h1"}, 1}, {}, Time(1)};
+  moved.title = {"Visit"};
+  moved.media_type = {"text/plain"};
+  roles::WriteSet step(tables);
+  step.put(roles::held_records, TransactionHash{1}, moved);
+  step.put(roles::former_places, {patient(1), {1, 1}}, TransactionHash{1});
+  ASSERT_TRUE(tables.write(step));
+  ASSERT_TRUE(migrate_hospital_store("DIR", disk, key()));
+  EXPECT_TRUE(roles::was_moved(roles::WriteSet(tables), moved.terms.hospital, moved));
+  EXPECT_EQ(rows_of(roles::moved_batches.id), 1U);
 }
 
 TEST_F(HospitalMigrations, cost_a_later_start_one_row_at_ten_times_the_size) {

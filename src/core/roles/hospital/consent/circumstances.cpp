@@ -61,7 +61,8 @@ TracedRecords trace_versions(const WriteSet& step, const Policy& policy, const O
 }
 
 // Sets a circumstance wherever `holds` says so. A version may come before its predecessor, so it repeats until nothing is added.
-void spread(TracedRecords& traced, bool RecordCircumstances::* circumstance, const std::function<bool(const TracedRecord&)>& holds) {
+void spread_circumstance(TracedRecords& traced, bool RecordCircumstances::* circumstance,
+                         const std::function<bool(const TracedRecord&)>& holds) {
   for (bool has_added = true; std::exchange(has_added, false);) {
     for (auto& [place, one] : traced) {
       if (!(one.circumstances.*circumstance) && holds(one)) one.circumstances.*circumstance = has_added = true;
@@ -75,7 +76,7 @@ bool can_decrypt(const OpenTerms& open, const RecordPlace& place, const RecordCi
   return open.terms.is_chosen(place) || !needs_record_key(open.terms, open.withheld, place, circumstances);
 }
 
-bool is_closed(const OpenTerms& open, const RecordPlace& place, RecordCircumstances circumstances) {
+bool is_closed_to_reader(const OpenTerms& open, const RecordPlace& place, RecordCircumstances circumstances) {
   circumstances.is_version_of_shared = true;
   return !can_decrypt(open, place, circumstances);
 }
@@ -83,11 +84,13 @@ bool is_closed(const OpenTerms& open, const RecordPlace& place, RecordCircumstan
 std::vector<RecordCircumstances> circumstances_of(const WriteSet& step, const Policy& policy, const OpenTerms& open,
                                                   std::span<const RecordPlace> records) {
   TracedRecords traced = trace_versions(step, policy, open, {records.begin(), records.end()});
-  spread(traced, &RecordCircumstances::corrects_closed,
-         [&](const TracedRecord& one) { return one.replaced && is_closed(open, *one.replaced, traced.at(*one.replaced).circumstances); });
+  spread_circumstance(traced, &RecordCircumstances::corrects_closed, [&](const TracedRecord& one) {
+    return one.replaced && is_closed_to_reader(open, *one.replaced, traced.at(*one.replaced).circumstances);
+  });
   const auto is_shared = [&](const RecordPlace& place) { return can_decrypt(open, place, traced.at(place).circumstances); };
-  spread(traced, &RecordCircumstances::is_version_of_shared,
-         [&](const TracedRecord& one) { return !one.predecessors.empty() && std::ranges::all_of(one.predecessors, is_shared); });
+  spread_circumstance(traced, &RecordCircumstances::is_version_of_shared, [&](const TracedRecord& one) {
+    return !one.predecessors.empty() && std::ranges::all_of(one.predecessors, is_shared);
+  });
   std::vector<RecordCircumstances> found;
   found.reserve(records.size());
   for (const RecordPlace& place : records) found.push_back(traced.at(place).circumstances);

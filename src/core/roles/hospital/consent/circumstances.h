@@ -14,6 +14,6 @@ namespace caduceus::roles {
 // Says whether the reader could decrypt a record if the hospital sent it.
 [[nodiscard]] bool can_decrypt(const OpenTerms& open, const RecordPlace& place, const RecordCircumstances& circumstances);
 // Says whether the reader could not decrypt a record even if it were a version of shared ones. That also holds for its corrections.
-[[nodiscard]] bool is_closed(const OpenTerms& open, const RecordPlace& place, RecordCircumstances circumstances);
+[[nodiscard]] bool is_closed_to_reader(const OpenTerms& open, const RecordPlace& place, RecordCircumstances circumstances);
 
 }  // namespace caduceus::roles

@@ -1,9 +1,13 @@
 #include "core/roles/hospital/consent/coverage.h"
 
-#include "core/clinical/select/proposal.h"
+#include "core/clinical/select/disclosure.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/hospital/consent/authorship.h"
+#include "core/roles/hospital/consent/circumstances.h"
+#include "core/roles/hospital/consent/emergency_cover.h"
 #include "core/roles/hospital/consent/rights.h"
+#include "core/roles/hospital/consent/stop_keys.h"
+#include "core/roles/hospital/records/hidden_names.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/key_holders.h"
 #include "core/roles/records/record_origin.h"
@@ -15,23 +19,25 @@ bool is_taken_back_from(const Identity& reader, const PatientFile& file, const F
   return file.has_choices() && file.is_set(taken_back_subject(reader, file.revisions().first_version(record.htxm)));
 }
 
-// Applies the protocol's table to a catalogue grant, batch by batch. The comments cite its rows.
+// Applies the protocol's table to a catalogue grant. The comments cite its rows. The judge says which records give away a withheld one.
 class GrantJudge {
  public:
   GrantJudge(const WriteSet& step, const PatientFile& file, const KnownGrant& grant)
-      : file_(file), grant_(grant), open_(terms_of(step, grant.policy).value()), policy_(policy_hash(grant.policy)) {}
+      : step_(step), file_(file), grant_(grant), open_(terms_of(step, grant.policy).value()), policy_(policy_hash(grant.policy)) {
+    if (open_.terms.follows()) paused_since_ = names_due_since(step, file, grant.reader());
+  }
 
   FileCover cover() {
     read_choices();
     // A grant of only what the patient chose depends on no record's bytes.
     const auto needs_facts = [&](const Case& one) { return !one.is_chosen && !one.is_own && (!one.is_settled || may_mark(one)); };
-    if (std::ranges::any_of(cases_, needs_facts)) read_facts();
-    for (auto begin = cases_.begin(); begin != cases_.end();) {
-      const auto end = std::find_if(begin, cases_.end(), [&](const Case& one) { return one.batch() != begin->batch(); });
-      judge_batch({begin, end});
-      begin = end;
+    if (std::ranges::any_of(cases_, needs_facts)) {
+      read_facts();
+      find_closed_versions();
+      judge_records();
     }
-    if (open_.terms.follows() || open_.terms.is_version_2()) mark_outdated();
+    found_.has_marks = open_.terms.follows() || open_.terms.is_version_2();
+    if (found_.has_marks) mark_outdated();
     found_.records.reserve(cases_.size());
     for (Case& one : cases_) found_.records.push_back(std::move(one.cover));
     return std::move(found_);
@@ -39,38 +45,35 @@ class GrantJudge {
 
  private:
   using Reason = std::optional<HeldBackReason>;
-  using Name = clinical::RecordFacts::Name;
-  using Names = clinical::RecordFacts::Names;
+  using Judge = clinical::DisclosureJudge;
 
   struct Case {
     const FileRecord* record = nullptr;
     const clinical::RecordFacts* facts = nullptr;
     bool is_taken_back = false;
+    bool is_released = false;
     bool is_chosen = false;   // or released
     bool is_by_reader = false;
     bool is_own = false;      // The reader wrote it, and the patient has made no choice about it. Its facts are never read.
     bool is_settled = false;  // by rows 1 to 3, or for lack of facts
     bool is_named = false;    // among the withheld, by its number or its bytes
+    bool is_for_safety = false;  // The patient chose it although it has a hidden name.
     bool is_excluded = false;
-    Case* replaced = nullptr;
+    bool corrects_closed = false;
+    const Case* replaced = nullptr;
     std::vector<const Case*> version_of{}, updated{}, updated_by_identity{};
-    Reason withheld{};
+    clinical::RecordFacts::Names hidden_elsewhere{};
     RecordCover cover{};
-    std::vector<const Name*> shares{};  // its part of `shared_`
-
-    [[nodiscard]] std::uint32_t batch() const { return record->place.batch; }
   };
 
   [[nodiscard]] Case* numbered(std::uint64_t number) {
     const auto found = file_.index_of(number);
     return found ? &cases_[*found] : nullptr;
   }
+  [[nodiscard]] std::size_t index_of(const Case* one) const { return static_cast<std::size_t>(one - cases_.data()); }
   [[nodiscard]] bool is_old(const Case& one) const { return open_.withheld.is_old(one.record->place) && !is_late(one); }
   // The patient could not see the record when choosing.
   [[nodiscard]] bool is_late(const Case& one) const { return one.record->hold.was_held_at(made()); }
-  [[nodiscard]] bool is_released(const FileRecord& record) const {
-    return file_.has_choices() && file_.is_set(released_subject(policy_, record.htxm));
-  }
 
   void read_choices() {
     std::set<RecordPlace> named;
@@ -81,10 +84,12 @@ class GrantJudge {
     cases_.reserve(file_.records().size());
     for (const FileRecord& record : file_.records()) {
       Case one{&record, &no_facts_, is_taken_back_from(grant_.reader(), file_, record)};
+      one.is_released = file_.has_choices() && file_.is_set(released_subject(policy_, record.htxm));
       const bool is_barred = one.is_taken_back || record.is_notice || record.hold.mark.is_confidential;
-      const bool was_chosen = open_.terms.is_chosen(record.place) || is_released(record);
-      one.is_chosen = was_chosen && !is_barred;
+      const bool was_chosen = open_.terms.is_chosen(record.place) || one.is_released;
+      one.is_chosen = one.cover.is_in = was_chosen && !is_barred;
       one.is_named = named.contains(record.place);
+      one.is_for_safety = one.is_chosen && one.is_named && !one.is_released;
       one.is_by_reader = !open_.terms.team && record.terms.doctor.name == grant_.policy.doctor.name;
       one.is_own = one.is_by_reader && !was_chosen && !one.is_named;
       one.is_settled = is_barred || one.is_chosen || one.is_own || is_old(one);
@@ -94,51 +99,19 @@ class GrantJudge {
   }
 
   void read_facts() {
+    auto tagged = tagged_names(step_, file_, grant_.reader());
     for (std::size_t i = 0; i < cases_.size(); ++i) {
       Case& one = cases_[i];
+      if (const auto replaced = file_.replaced_by(*one.record)) one.replaced = &cases_[*replaced];
       if (one.is_own) continue;
-      if (const auto* const facts = file_.facts(i)) {
-        one.facts = facts;
-      } else {
-        found_.awaits_analysis = one.is_settled = true;
-      }
+      if (file_.facts(i) != nullptr) one.facts = file_.facts(i);
+      if (tagged[i]) one.hidden_elsewhere = *std::move(tagged[i]);
+      if (file_.facts(i) == nullptr || !tagged[i]) found_.awaits_analysis = one.is_settled = true;
+      if (one.record->damage && one.record->damage->blind_from) unread_.push_back(&one);
       one.is_excluded = one.record->excluded_since.has_value();
       match_digest(one);
-      if (!one.is_by_reader) note_problems(one);
       link_versions(one);
       for (const clinical::RecordUpdate& update : one.facts->updates.items) link_update(update);
-    }
-    for (Case& one : cases_) {
-      if (one.is_chosen && !one.is_by_reader) share_names(one);
-    }
-  }
-
-  void note_problems(const Case& one) {
-    const auto& diagnoses = one.facts->diagnoses.items;
-    if (one.is_chosen) open_problems_.insert(diagnoses.begin(), diagnoses.end());
-    for (const Names* const names : {&one.facts->diagnoses, &one.facts->indications}) {
-      for (const auto& name : names->items) first_stated_.try_emplace(name, one.batch());
-    }
-  }
-
-  // Shares the record's names, except those that are withheld by now. Its mentions also include problems that only the reader has stated,
-  // which do not count.
-  void share_names(Case& one) {
-    const auto share = [&](const Name& name) {
-      if (withheld_.contains(name) && !shared_.contains(name)) return;
-      ++shared_[name];
-      one.shares.push_back(&name);
-    };
-    for (const auto& name : one.facts->mentions.items) {
-      if (const auto stated = first_stated_.find(name); stated != first_stated_.end() && stated->second <= one.batch()) share(name);
-    }
-    for (const auto& ingredient : one.facts->ingredients.items) std::ranges::for_each(ingredient.keys.items, share);
-  }
-
-  // The patient's chart no longer has a record that was corrected or withdrawn, so it shares nothing from then on.
-  void unshare_names(Case& replaced) {
-    for (const Name* const name : std::exchange(replaced.shares, {})) {
-      if (--shared_.at(*name) == 0) shared_.erase(*name);
     }
   }
 
@@ -148,13 +121,13 @@ class GrantJudge {
     if (withheld_digests_.contains(*digest)) one.is_named = true;
     if (is_old(one) || !file_.has_choices()) return;
     if (file_.is_set(taken_back_subject(grant_.reader(), *digest))) one.is_named = true;
-    if (file_.is_set(excluded_content_subject(*digest))) one.is_excluded = true;
+    // The wallet hides a repeat from emergencies, but this reader may have what it repeats.
+    if (!one.record->is_hidden_as_repeat && file_.is_set(excluded_content_subject(*digest))) one.is_excluded = true;
   }
 
   // An erased record's note still says what it replaces.
   void link_versions(Case& one) {
-    if (const auto replaced = file_.replaced_by(*one.record)) {
-      one.replaced = &cases_[*replaced];
+    if (one.replaced != nullptr) {
       one.version_of.push_back(one.replaced);
       one.updated_by_identity.push_back(one.replaced);
       return;
@@ -164,7 +137,7 @@ class GrantJudge {
     }
   }
 
-  // A later batch is neither in nor withheld while an earlier one is judged, so a link to it has no effect.
+  // The reader has no record of a later batch while an earlier one is judged, so a link to it has no effect.
   void link_update(const clinical::RecordUpdate& update) {
     Case *const record = numbered(update.record), *const by = numbered(update.by);
     if (record == nullptr || by == nullptr) return;
@@ -173,124 +146,122 @@ class GrantJudge {
     if (update.kind == clinical::UpdateKind::version) record->updated_by_identity.push_back(by);
   }
 
-  // The records of one batch may depend on each other in any order. Each loop only adds, so it ends.
-  void judge_batch(std::span<Case> batch) {
-    do {
-      for (Case& one : batch) one.cover = {one.is_chosen};
-      while (std::ranges::count_if(batch, [&](Case& one) { return widen(one); }) > 0) {
+  // A version may come before its predecessor. Each round only adds, so the loop ends.
+  void find_closed_versions() {
+    const auto is_closed_case = [&](const Case& one) {
+      const RecordCircumstances circumstances{.is_released = one.is_released,
+                                              .was_held = is_late(one),
+                                              .is_moved = one.record->is_moved,
+                                              .corrects_closed = one.corrects_closed};
+      return is_closed_to_reader(open_, one.record->place, circumstances);
+    };
+    for (bool has_added = true; std::exchange(has_added, false);) {
+      for (Case& one : cases_) {
+        if (one.replaced != nullptr && !one.corrects_closed && is_closed_case(*one.replaced)) one.corrects_closed = has_added = true;
       }
-    } while (std::ranges::count_if(batch, [&](Case& one) { return withhold(one); }) > 0);
-    for (Case& one : batch) {
-      if (one.cover.is_in && !one.is_chosen && !one.record->hold.mark.is_held()) share_names(one);
-    }
-    for (const Case& one : batch) {
-      if (one.replaced != nullptr && !one.replaced->is_chosen) unshare_names(*one.replaced);
     }
   }
 
-  // Finds an indication among `mentions`, or a medicine, that so far only withheld records have.
-  [[nodiscard]] Reason why_repeat(const Case& one, const Names& mentions) const {
-    if (has_allergy_or_alert(*one.facts)) return std::nullopt;
-    const auto is_withheld = [&](const auto& name) { return withheld_.contains(name); };
-    const auto is_shared = [&](const auto& name) { return shared_.contains(name); };
-    if (std::ranges::any_of(mentions.items, [&](const auto& name) { return is_withheld(name) && !is_shared(name); }))
-      return HeldBackReason::hidden_problem;
-    for (const auto& [keys, is_given] : one.facts->ingredients.items) {
-      if (is_given && std::ranges::any_of(keys.items, is_withheld) && std::ranges::none_of(keys.items, is_shared))
-        return HeldBackReason::updates_withheld;
+  [[nodiscard]] static clinical::Standing standing_in_grant(const Case& one) {
+    using enum clinical::Standing;
+    // The reason for holding another record back would tell the representative of a confidential one.
+    if (one.is_own || one.record->hold.mark.is_confidential) return absent;
+    if (one.is_chosen) return one.is_for_safety ? shown : ticked;
+    if (why_withheld(one) || may_be_labelled(one)) return withheld;
+    return one.is_settled ? unshared : ordinary;
+  }
+
+  void judge_records() {
+    std::vector<clinical::JudgedRecord> judged;
+    judged.reserve(cases_.size());
+    for (Case& one : cases_) {
+      const FileRecord& record = *one.record;
+      judged.push_back({one.facts, fact_number(record.place), record.place.batch, standing_in_grant(one), file_.replaced_by(record),
+                        one.is_by_reader, record.hold.mark.is_held(), is_upload(one), std::move(one.hidden_elsewhere)});
     }
-    return std::nullopt;
-  }
-
-  // Returns whether the record has moved from out to held back, or from either to in.
-  bool widen(Case& one) const {
-    if (one.is_settled || one.cover.is_in) return false;
-    const RecordCover cover = judge(one);
-    if (!cover.is_in && (one.cover.held_back || !cover.held_back)) return false;
-    one.cover = cover;
-    return true;
-  }
-
-  // Returns whether the record is newly withheld.
-  bool withhold(Case& one) {
-    // The reason for holding another record back would tell the representative of this one.
-    if (one.record->hold.mark.is_confidential) return false;
-    if (one.withheld || one.is_chosen || one.is_own || (one.cover.is_in && is_version_of_covered(one))) return false;
-    const Reason own = why_withheld(one);
-    one.withheld = own ? own : why_repeat(one, one.facts->mentions);
-    if (!one.withheld && may_be_labelled(one)) one.withheld = HeldBackReason::unreadable;
-    if (!one.withheld) return false;
-    if (const auto& damage = one.record->damage; damage && damage->blind_from)
-      blind_from_ = std::min(blind_from_, fact_number(*damage->blind_from));
-    for (const auto& name : one.facts->diagnoses.items) {
-      if (!open_problems_.contains(name)) hidden_problems_.insert(name);
-    }
-    // If repeats passed on all that they have, one withheld record would spread over the whole file.
-    if (own) withheld_.insert(one.facts->indications.items.begin(), one.facts->indications.items.end());
-    if (!own && one.withheld != HeldBackReason::hidden_problem) return true;
-    for (const auto& ingredient : one.facts->ingredients.items)
-      withheld_.insert(ingredient.keys.items.begin(), ingredient.keys.items.end());
-    return true;
-  }
-
-  // It was damaged before its analysis.
-  [[nodiscard]] static bool may_be_labelled(const Case& one) {
-    return one.record->damage && one.record->medium == Medium::fhir && one.facts->is_unreadable;
-  }
-  // Returns a test of whether an earlier record can bring this one in. A record that the patient cannot see brings only its corrections.
-  [[nodiscard]] static auto lets_in(const Case& one) {
-    return
-        [&one](const Case* earlier) { return earlier->cover.is_in && (!earlier->record->hold.mark.is_held() || earlier == one.replaced); };
-  }
-  [[nodiscard]] static bool is_version_of_covered(const Case& one) {
-    return !one.version_of.empty() && std::ranges::all_of(one.version_of, lets_in(one));
-  }
-  [[nodiscard]] bool has_hidden(const Names& names) const {
-    return std::ranges::any_of(names.items, [&](const auto& name) { return hidden_problems_.contains(name); });
+    using enum clinical::JudgedFor;
+    const clinical::JudgeOptions options{.purpose = open_.withheld.is_version_3() ? consent : older_consent,
+                                         .holds_stops = is_stop_key_everywhere(step_, file_.patient()),
+                                         .tracks_allergies = paused_since_.has_value()};
+    const Judge done(std::move(judged), options, [this](const Judge& judge, std::size_t i, const clinical::Disclosure& verdict) {
+      Case& one = cases_[i];
+      if (one.is_settled) return false;
+      one.cover = apply_rows(judge, one, verdict);
+      if (one.cover.is_in && waits_for_patient(judge, one)) one.cover = {false, HeldBackReason::history};
+      return one.cover.is_in;
+    });
   }
 
   // Applies rows 4 to 11.
-  [[nodiscard]] RecordCover judge(const Case& one) const {
+  [[nodiscard]] RecordCover apply_rows(const Judge& judge, const Case& one, const clinical::Disclosure& verdict) const {
     using enum HeldBackReason;
-    if (is_version_of_covered(one)) {
-      const Reason reason = why_version_stays(one);
+    if (verdict.is_version) {
+      const Reason reason = why_version_stays(one, verdict);
       return {!reason, reason};
     }
     if (!open_.terms.follows() || one.record->withdraws) return {};
-    if (one.replaced != nullptr && (is_old(*one.replaced) || one.replaced->cover.held_back)) return {false, corrects_unshared};
-    if (one.withheld) return {false, one.withheld};
-    if (origin_of(one.record->terms.doctor) == RecordOrigin::patient) return {false, uploaded};
+    if (one.corrects_closed || (one.replaced != nullptr && (is_old(*one.replaced) || one.replaced->cover.held_back)))
+      return {false, corrects_unshared};
+    if (const Reason reason = why_withheld(one)) return {false, reason};
+    if (const Reason reason = why_repeat(verdict)) return {false, reason};
+    if (may_be_labelled(one)) return {false, unreadable};
+    if (is_upload(one)) return {false, uploaded};
     if (one.record->is_erased) return {};
-    if (one.facts->is_unreadable || fact_number(one.record->place) >= blind_from_) return {false, unreadable};
+    if (one.facts->is_unreadable || may_repeat_unread(judge, one)) return {false, unreadable};
+    // A record that the patient cannot see brings in only its corrections.
+    const auto lets_in = [&](const Case* earlier) {
+      return judge.reader_has(index_of(earlier)) && (!earlier->record->hold.mark.is_held() || earlier == one.replaced);
+    };
     // Every old diagnosis of an import would update "No known problems".
-    if (std::ranges::any_of(one.updated, lets_in(one))) {
-      const bool stays = is_bulk(one) && is_history(one) && std::ranges::none_of(one.updated_by_identity, lets_in(one));
+    if (std::ranges::any_of(one.updated, lets_in)) {
+      const bool stays = is_bulk(one) && is_history(one) && std::ranges::none_of(one.updated_by_identity, lets_in);
       return stays ? RecordCover{false, history} : RecordCover{true};
     }
     if ((one.facts->topics & open_.terms.topics) == 0) return {};
     return is_history(one) ? RecordCover{false, history} : RecordCover{true};
   }
 
-  [[nodiscard]] Reason why_version_stays(const Case& one) const {
+  [[nodiscard]] Reason why_version_stays(const Case& one, const clinical::Disclosure& verdict) const {
     const auto is_labelled = [](const Case* version) { return version->facts->is_labelled; };
     if (is_labelled(&one) && !std::ranges::all_of(one.version_of, is_labelled)) return HeldBackReason::labelled;
     if (one.is_named) return HeldBackReason::withheld;
     if (may_be_labelled(one)) return HeldBackReason::unreadable;
-    if (has_hidden(one.facts->new_mentions)) return HeldBackReason::hidden_problem;
-    if (const Reason repeat = why_repeat(one, one.facts->new_mentions)) return repeat;
+    if (const Reason reason = why_repeat(verdict)) return reason;
     const auto is_newly_excluded = [&](const Case* version) { return version->record->excluded_since > made(); };
     if (is_newly_excluded(&one) || std::ranges::any_of(one.version_of, is_newly_excluded)) return HeldBackReason::excluded;
     return std::nullopt;
   }
 
-  [[nodiscard]] Reason why_withheld(const Case& one) const {
+  [[nodiscard]] static Reason why_withheld(const Case& one) {
     if (one.facts->is_labelled) return HeldBackReason::labelled;
     if (one.is_taken_back || one.is_named) return HeldBackReason::withheld;
     if (one.is_excluded) return HeldBackReason::excluded;
-    if (std::ranges::any_of(one.updated_by_identity, [](const Case* other) { return other->withheld.has_value(); }))
-      return HeldBackReason::updates_withheld;
-    if (has_hidden(one.facts->mentions)) return HeldBackReason::hidden_problem;
     return std::nullopt;
+  }
+
+  [[nodiscard]] static Reason why_repeat(const clinical::Disclosure& verdict) {
+    if (!verdict.is_repeat) return std::nullopt;
+    return !verdict.updates && verdict.names_problem() ? HeldBackReason::hidden_problem : HeldBackReason::updates_withheld;
+  }
+
+  // The patient may have withheld a moved record where it was before. A hospital that lacks its name tags cannot judge a new record.
+  [[nodiscard]] bool waits_for_patient(const Judge& judge, const Case& one) const {
+    if (one.record->is_moved && !open_.withheld.is_old(one.record->place)) return true;
+    return paused_since_ && *paused_since_ <= one.record->terms.written && !judge.has_new_allergy(index_of(&one));
+  }
+
+  [[nodiscard]] static bool is_upload(const Case& one) { return origin_of(one.record->terms.doctor) == RecordOrigin::patient; }
+  // It was damaged before its analysis.
+  [[nodiscard]] static bool may_be_labelled(const Case& one) {
+    return one.record->damage && one.record->medium == Medium::fhir && one.facts->is_unreadable;
+  }
+  // A record that was analysed while a withheld one was damaged may repeat that one.
+  [[nodiscard]] bool may_repeat_unread(const Judge& judge, const Case& one) const {
+    return std::ranges::any_of(unread_, [&](const Case* damaged) {
+      const RecordPlace& place = one.record->place;
+      return damaged->record->place.batch <= place.batch && *damaged->record->damage->blind_from <= place &&
+             !judge.reader_has(index_of(damaged)) && !judge.verdict(index_of(damaged)).passes();
+    });
   }
 
   // A wallet dates a grant back, for a hospital whose clock is behind.
@@ -304,8 +275,7 @@ class GrantJudge {
     constexpr std::uint64_t late_delivery = 600, day = 86'400, late_record = 30 * day;  // s
     const RecordTerms& terms = one.record->terms;
     const bool is_only_urgent = (one.facts->topics | clinical::urgent_topics) == clinical::urgent_topics;
-    // These terms do not say what the patient withheld at a hospital that has closed since.
-    if (open_.terms.is_version_2() && is_only_urgent && terms.hospital.name == file_.hospital().name) return false;
+    if (open_.terms.is_version_2() && is_only_urgent) return false;
     const std::uint64_t began = grant_.policy.not_before.value() / 1000;
     if (terms.written.value() / 1000 + late_delivery < began && !is_late(one)) return true;
     const auto& recorded = one.facts->recorded;
@@ -331,7 +301,9 @@ class GrantJudge {
   void mark_outdated() {
     constexpr std::size_t tag_block = 16;
     std::set<std::uint16_t> tags;
-    for (const Case& one : cases_) {
+    for (Case& one : cases_) {
+      if (one.cover.is_in) one.cover.outdated.merge(file_.outdated_entries(*one.record));
+      one.cover.may_tag_stops = is_missed(&one) && !one.is_by_reader && may_tag(one) && (one.is_taken_back || !is_old(one));
       for (const clinical::RecordUpdate& update : one.facts->updates.items) {
         Case* const record = update.position == clinical::RecordUpdate::no_position ? nullptr : numbered(update.record);
         if (record != nullptr && record->cover.is_in && marks_entries(numbered(update.by))) record->cover.outdated.insert(update.position);
@@ -344,6 +316,7 @@ class GrantJudge {
     found_.outdated_tags.assign(tags.begin(), tags.end());
   }
 
+  const WriteSet& step_;
   const PatientFile& file_;
   const KnownGrant& grant_;
   OpenTerms open_;
@@ -351,23 +324,18 @@ class GrantJudge {
   clinical::RecordFacts no_facts_;
   std::vector<Case> cases_;
   std::set<RecordDigest> withheld_digests_;
-  std::set<Name> open_problems_, hidden_problems_;
-  std::set<Name> withheld_;  // the indications and ingredients of withheld records
-  std::map<Name, std::size_t> shared_;  // how often the chosen and the earlier covered records share each name
-  std::map<Name, std::uint32_t> first_stated_;  // the batch of each diagnosis and indication
-  std::uint64_t blind_from_ = UINT64_MAX;  // Records from here on may repeat a withheld one that is damaged.
+  std::vector<const Case*> unread_;  // They were damaged while later records were analysed.
+  std::optional<Time> paused_since_;
   bool has_lost_cursor_ = false;
   FileCover found_;
 };
 
-// Decides for a list grant, an emergency or an author.
+// Decides for a list grant or an author.
 bool covers_record(const KnownRight& right, const PatientFile& file, const FileRecord& record) {
   if (const auto* const grant = std::get_if<KnownGrant>(&right.basis))
     return std::ranges::binary_search(grant->policy.records.items, record.place) && !is_taken_back_from(grant->reader(), file, record) &&
            !record.hold.mark.is_confidential;
-  if (const auto* const author = std::get_if<KnownAuthor>(&right.basis))
-    return is_written_by(record.terms, file.hospital(), author->licence);
-  return record.is_for_emergencies();
+  return is_written_by(record.terms, file.hospital(), std::get<KnownAuthor>(right.basis).licence);
 }
 
 // A corrected record still counts, since its correction may be held or labelled.
@@ -389,6 +357,8 @@ FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownR
   FileCover cover;
   if (grant != nullptr && is_catalogue_grant(grant->policy)) {
     cover = GrantJudge(step, file, *grant).cover();
+  } else if (const auto* const emergency = std::get_if<KnownEmergency>(&right.basis)) {
+    cover = emergency_cover(step, file, emergency->reader);
   } else {
     cover.records.reserve(file.records().size());
     for (const FileRecord& record : file.records()) cover.records.push_back({covers_record(right, file, record)});
@@ -406,7 +376,10 @@ HoldGaps hold_gaps_of(const WriteSet& step, const PatientFile& file, const FileC
   const Time made = policy.not_before + request_window;
   const auto open = terms_of(step, policy);
   HoldGaps gaps{.omits_confidential = is_childs_wallet(step, policy.patient, made)};
-  if (open && open->terms.is_version_2()) gaps.has_unseen = has_waiting_history(file, cover, open->terms.team.value_or(policy.doctor));
+  if (open && open->terms.follows()) {
+    const Identity reader = open->terms.team.value_or(policy.doctor);
+    if (open->terms.is_version_2() || names_due_since(step, file, reader)) gaps.has_unseen = has_waiting_history(file, cover, reader);
+  }
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     const FileRecord& record = file.records()[i];
     if (record.hold.mark.is_confidential) gaps.omits_confidential = true;

@@ -68,6 +68,21 @@ TEST_F(CoverageTest, UnderAGrantThatFollowsOnlyTheCoverageCheckKeepsALaterRecord
   EXPECT_EQ(decryptable(), "-x");
 }
 
+TEST_F(CoverageTest, ACorrectionOfAWithheldRecordCannotBeDecrypted) {
+  const auto withheld = write(problem("HIV")), chosen = write(result("Iron"));
+  unticked.push_back({{1, 1}, {}});
+  grant({{2, 1}}, clinical::all_topics);
+  const Identity clinic = std::exchange(author, licence.doctor);
+  const auto second = correct(withheld, problem("Gout"));
+  author = clinic;
+  withdraw(correct(second, problem("Asthma")));
+  correct(chosen, result("Zinc"));
+  EXPECT_EQ(states(), "-c---x");
+  EXPECT_EQ(decryptable(), "-x---x");
+  choose(released_subject(policy_hash(policy), second));
+  EXPECT_EQ(decryptable(), "-xxxxx");
+}
+
 TEST_F(CoverageTest, AVersionThatGainsALabelIsNotEvenNamed) {
   const auto plain = write(result("Potassium"));
   const auto labelled = write(result("CD4", label()));
@@ -141,6 +156,7 @@ TEST_F(CoverageTest, AnErasureBeforeTheTermsComeFreesNothingAndKeepsOnlyWhatOthe
 TEST_F(CoverageTest, AHiddenRecordThatComesAgainStaysOutOfEmergenciesWithItsCorrections) {
   const std::string lithium = taking("Lithium");
   const auto in_emergency = [&] {
+    EXPECT_TRUE(analyse());
     const FileCover cover = cover_file(step, PatientFile(step, hospital, patient), {{}, patient, now, KnownEmergency{}});
     std::string all;
     for (const RecordCover& one : cover.records) all += one.is_in ? 'x' : '-';
@@ -152,7 +168,6 @@ TEST_F(CoverageTest, AHiddenRecordThatComesAgainStaysOutOfEmergenciesWithItsCorr
   correct(copy, taking("Lithium 400 mg"));
   write(taking("Aspirin"));
   EXPECT_EQ(in_emergency(), "x--x");
-  EXPECT_EQ(bodies_read, 0U);
   erase(copy);
   EXPECT_EQ(in_emergency(), "x--x");
   choose(excluded_content_subject(record_digest(as_bytes(lithium))), false);
@@ -533,6 +548,44 @@ TEST_F(SecondTermsTest, AnAlertOfAClosedHospitalWaitsSinceThePatientMayHaveWithh
   EXPECT_TRUE(history_waits());
 }
 
+TEST_F(SecondTermsTest, AMovedAlertWaitsAndCannotBeDecrypted) {
+  grant({});
+  const auto alert = write(clinical::resource("Flag", "'status':'active','code':{'text':'Hepatitis C carrier'}"));
+  write(problem("HIV", sensitive()));
+  for (const std::uint32_t batch : {1U, 2U}) step.put(moved_batches, {patient, batch}, Byte{1});
+  correct(alert, allergy_to("Latex"));
+  write(allergy_to("Nuts"));
+  EXPECT_EQ(states(), "---x");
+  EXPECT_EQ(reasons(), (std::vector{Why::history, Why::labelled, Why::corrects_unshared}));
+  EXPECT_TRUE(history_waits());
+  EXPECT_EQ(decryptable(), "---x");
+  choose(released_subject(policy_hash(policy), alert));
+  EXPECT_EQ(states(), "c-xx");
+}
+
+TEST_F(SecondTermsTest, AMovedUpdateMarksItsEntryAndAMoveBeforeTheGrantChangesNothing) {
+  const auto warfarin = write(taking("Warfarin")), iron = write(result("Iron"));
+  for (const std::uint32_t batch : {1U, 2U, 3U}) step.put(moved_batches, {patient, batch}, Byte{1});
+  grant({{1, 1}, {2, 1}}, 0);
+  write(taking("Warfarin", "stopped", tag("updates", warfarin)));
+  correct(iron, result("Ferritin"));
+  EXPECT_EQ(states(), "xc-x");
+  EXPECT_THAT(marks_of({1, 1}), testing::ElementsAre(0U));
+  EXPECT_FALSE(history_waits()) << "no wallet offers history under a grant that does not follow";
+}
+
+TEST_F(SecondTermsTest, TheWalletCanMarkAnEntry) {
+  const auto both = write(clinical::bundle({taking("Warfarin"), taking("Aspirin")}));
+  grant({{1, 1}}, 0);
+  choose(outdated_subject(both, 1));
+  EXPECT_THAT(marks_of({1, 1}), testing::IsEmpty());
+  choose(outdated_subject(both));
+  EXPECT_THAT(marks_of({1, 1}), testing::ElementsAre(1U));
+  open.terms.salt = {};
+  grant({{1, 1}}, 0);
+  EXPECT_THAT(marks_of({1, 1}), testing::IsEmpty());
+}
+
 TEST_F(SecondTermsTest, AConfidentialRecordLeavesNoMarkOrTagUnderAGrantThatDoesNotFollow) {
   const auto warfarin = write(taking("Warfarin"));
   grant({{1, 1}}, 0);
@@ -610,6 +663,46 @@ TEST_F(SecondTermsTest, AStopThatThePatientLeftOutMarksItsEntryAndHasNoTag) {
   grant({{1, 1}}, 0);
   EXPECT_THAT(marks_of({1, 1}), testing::ElementsAre(0U));
   EXPECT_TRUE(ask()->outdated_tags.items.empty());
+}
+
+struct ThirdTermsTest : SecondTermsTest {
+  ThirdTermsTest() { unticked.push_back({catalogue_place, {}}); }
+};
+
+TEST_F(ThirdTermsTest, AHiddenMedicinesStopIsHeldBackOnceAllHospitalsHaveTheStopKey) {
+  write(taking("Methadone", "active", sensitive()));
+  grant({});
+  write(clinical::medicine("Request", "Methadone 40 mg", "'intent':'order','status':'stopped'"));
+  set_stop_key(false);
+  EXPECT_EQ(states(), "-x");
+  set_stop_key();
+  EXPECT_EQ(states(), "-g");
+  EXPECT_THAT(ask()->stop_tags.value().stopped.items, testing::Contains(stop_tag(SecretKey(Bytes32{7}), "systemic|methadone")));
+}
+
+TEST_F(ThirdTermsTest, ARecordThatWasChosenForSafetyOpensNoName) {
+  write(problem("HIV", sensitive()));
+  const auto allergy = write(clinical::bundle({allergy_to("Abacavir"), problem("HIV")}));
+  unticked.push_back({{2, 1}, {}});
+  grant({{2, 1}});
+  write(problem("HIV"));
+  EXPECT_EQ(states(), "-x-");
+  choose(released_subject(policy_hash(policy), allergy));
+  EXPECT_EQ(states(), "-xx");
+}
+
+TEST_F(ThirdTermsTest, ARepeatThatTheWalletHidesFromEmergenciesIsJudgedForEachReader) {
+  const auto first = write(taking("Sertraline"));
+  choose(first);
+  grant({{1, 1}});
+  const std::string renewal = clinical::bundle({taking("Sertraline 100 mg"), taking("Warfarin")});
+  const auto repeat = write(renewal);
+  for (const Bytes32& subject : {hidden_as_repeat_subject(repeat), repeat, excluded_content_subject(record_digest(as_bytes(renewal)))})
+    choose(subject);
+  write(taking("Warfarin"));
+  EXPECT_EQ(states(), "xxx");
+  choose(taken_back_subject(licence.doctor, first));
+  EXPECT_EQ(states(), "ggx");
 }
 
 TEST_F(CoverageTest, TermsOfVersionOneMarkNothingAndNameNoHistory) {

@@ -4,6 +4,7 @@
 #include "core/roles/hospital/consent/authorship.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/patients/retired_names.h"
+#include "core/roles/hospital/records/hidden_names.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/state/bars.h"
 #include "core/roles/hospital/state/name_changes.h"
@@ -119,6 +120,23 @@ void end_emergencies(WriteSet& step, const Identity& patient) {
     emergency->slot.reset();
     step.put(known_rights, {patient, right.id}, right);
   }
+}
+
+ConsoleCursor sweep_hidden_names(WriteSet& step, const ConsoleCursor& cursor, Time now) {
+  constexpr std::size_t lists_at_once = 8;
+  constexpr std::uint64_t grace = 86'400'000;  // ms
+  ConsoleCursor next;
+  for (const auto& row : read_page(step, hidden_names, {}, cursor, next, lists_at_once)) {
+    const Identity& patient = row.first.first;
+    const NameListReader& reader = row.first.second;
+    const auto needs_list = [&](const KnownRight& right) {
+      const auto* const grant = std::get_if<KnownGrant>(&right.basis);
+      return grant != nullptr && grant->reader() == reader && now < right.until && !is_revoked(step, {patient, policy_hash(grant->policy)});
+    };
+    if (reader && row.second.received + grace < now && std::ranges::none_of(rights_to(step, patient), needs_list))
+      drop_hidden_names(step, patient, reader);
+  }
+  return next;
 }
 
 Checked<KnownRight> right_in_force(const WriteSet& step, const RightId& id, const ReaderView& view) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/roles/catalogue_request.h"
+#include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/known_rights.h"
 
 namespace caduceus::roles {
@@ -46,6 +47,10 @@ void admit_author(WriteSet& step, const Identity& patient, const Licence& licenc
 
 // Ends the emergencies that were proved under the patient's present link.
 void end_emergencies(WriteSet& step, const Identity& patient);
+
+// Looks at a few lists of name tags from the cursor on, and deletes those whose reader has no grant. A list may come a day before its
+// grant. Returns the next cursor.
+[[nodiscard]] ConsoleCursor sweep_hidden_names(WriteSet& step, const ConsoleCursor& cursor, Time now);
 
 // Says who asks, where and when. The licence is verified, and is from the hospital that the reader's account names.
 struct ReaderView {

@@ -17,6 +17,7 @@
 #include "core/roles/hospital/patients/paper_entries.h"
 #include "core/roles/hospital/records/damaged_records.h"
 #include "core/roles/hospital/records/error_reports.h"
+#include "core/roles/hospital/records/hidden_names.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
@@ -95,6 +96,7 @@ void end_grants(WriteSet& step, const Identity& patient) {
   for (const auto& [key, memory] : ended) step.put(grant_memories, key, memory);
   end_emergencies(step, patient);
   drop_team_grants(step, patient);
+  drop_all_hidden_names(step, patient);
 }
 
 void move(WriteSet& step, const TransactionHash& htxm, const Identity& patient, const RecordPlace& place, std::uint32_t n,

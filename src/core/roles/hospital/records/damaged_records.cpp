@@ -5,6 +5,7 @@
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/records/patient_file.h"
+#include "core/roles/hospital/state/name_match_rows.h"
 
 namespace caduceus::roles {
 namespace {
@@ -42,6 +43,7 @@ bool mark_repaired(WriteSet& step, const TransactionHash& htxm) {
   const auto damage = record ? step.get(damaged_records, {record->patient, htxm}) : std::nullopt;
   if (!damage) return false;
   step.erase(damaged_records, {record->patient, htxm});
+  step.erase(name_matches, {record->patient, record->place});
   if (damage->blind_from) outdate_facts(step, record->patient, *damage->blind_from);
   note_file_change(step, record->patient);
   resend_record(step, htxm);

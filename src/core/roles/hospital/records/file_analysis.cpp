@@ -53,24 +53,14 @@ Bytes extend_older_facts(WriteSet& step, const Bytes& from) {
   return next;
 }
 
-void reduce_erased_facts(WriteSet& step, const Identity& patient) {
-  std::map<RecordPlace, clinical::RecordFacts> all;
-  step.for_each_under(record_facts, encode(patient),
-                      [&](const auto& key, clinical::RecordFacts facts) { all.emplace(key.second, std::move(facts)); });
-  std::set<clinical::RecordFacts::Name> still_named;
-  std::vector<RecordPlace> erased;
-  for (const auto& [place, facts] : all) record_at(step, patient, place) ? add_names(still_named, facts) : erased.push_back(place);
-  for (const RecordPlace& place : erased) step.put(record_facts, {patient, place}, after_erasure(all.at(place), still_named));
-}
-
 FileAnalysis::FileAnalysis(const WriteSet& step, const Identity& hospital, const Identity& patient, Time now)
-    : patient_(patient), now_(now), file_(step, hospital, patient, PatientFile::Facts::whole) {}
+    : patient_(patient), now_(now), file_(step, hospital, patient, PatientFile::Facts::whole), search_(step, file_) {}
 
 Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading& reading) {
   if (!finder_) {
     finder_.emplace(to_analyse(file_), static_cast<clinical::Seconds>(now_.value() / 1000));
     look_ahead();
-    if (finder_->is_done() || reads_export_next_) return {};
+    if (is_done() || reads_export_next_) return {};
   }
   const auto read_as_chart = [&](std::size_t i) -> Checked<SecretBytes> {
     const FileRecord& record = file_.records()[i];
@@ -85,16 +75,29 @@ Checked<void> FileAnalysis::advance(const ReadRecord& read, const CurrentReading
     if (!bytes || bytes->size() == 0) return bytes;
     return SecretBytes(as_bytes(reading(std::string(as_text(bytes->expose())))));
   };
-  TRY_VOID(finder_->advance(read_as_chart));
+  for (std::size_t n = finder_->is_done() ? next_searched().size() : 0; n > 0; --n) {
+    const std::size_t i = search_.pending().back();
+    TRY(const SecretBytes bytes, read_as_chart(i));
+    const clinical::AnalysedRecord& record = finder_->records()[i];
+    const auto seconds = static_cast<clinical::Seconds>(now_.value() / 1000);
+    search_.search_next(record.facts.value(), clinical::words_of_record(record, as_text(bytes.expose()), seconds));
+  }
+  if (!finder_->is_done()) TRY_VOID(finder_->advance(read_as_chart));
   look_ahead();
   return {};
+}
+
+std::span<const std::size_t> FileAnalysis::next_searched() const {
+  constexpr std::size_t records_at_once = 16;
+  return std::span(search_.pending()).last(std::min(search_.pending().size(), records_at_once));
 }
 
 // A short export, such as a list of allergies, takes no longer than a clinician's record, and should not queue behind long ones.
 void FileAnalysis::look_ahead() {
   constexpr std::uint64_t most_quick_bytes = 32U << 10U;
   std::uint64_t bytes = 0;
-  for (const std::size_t i : finder_->upcoming()) {
+  const std::vector<std::size_t> described = finder_->upcoming();
+  for (const std::size_t i : finder_->is_done() ? next_searched() : std::span(described)) {
     const FileRecord& record = file_.records()[i];
     if (!record.is_erased && record.medium == Medium::other && origin_of(record.terms.doctor) == RecordOrigin::patient)
       bytes += record.size;
@@ -103,6 +106,7 @@ void FileAnalysis::look_ahead() {
 }
 
 void FileAnalysis::keep(WriteSet& step) const {
+  search_.keep(step, file_);
   const auto is_erased = [&](std::uint64_t number) {
     const auto found = file_.index_of(number);
     return found && file_.records()[*found].is_erased;

@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "core/roles/grant_messages.h"
-#include "core/roles/hospital/records/file_analysis.h"
 #include "core/roles/hospital/records/hidden_records.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/records/intake.h"
+#include "core/roles/hospital/records/patient_file.h"
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/inherited_excerpt_rows.h"
 #include "core/roles/hospital/state/plain_handlers.h"
@@ -21,6 +21,17 @@ bool is_older(const Blob<0, 65'536>& proof, Time asked) {
   const auto bundled = decode<InBundle>(proof.value);
   CHECK(bundled.has_value());
   return bundled->bundle.closed + request_window <= asked;
+}
+
+// Cuts the facts of the patient's erased records down to clinical::after_erasure().
+void reduce_erased_facts(WriteSet& step, const Identity& patient) {
+  std::map<RecordPlace, clinical::RecordFacts> all;
+  step.for_each_under(record_facts, encode(patient),
+                      [&](const auto& key, clinical::RecordFacts facts) { all.emplace(key.second, std::move(facts)); });
+  std::set<clinical::RecordFacts::Name> still_named;
+  std::vector<RecordPlace> erased;
+  for (const auto& [place, facts] : all) record_at(step, patient, place) ? add_names(still_named, facts) : erased.push_back(place);
+  for (const RecordPlace& place : erased) step.put(record_facts, {patient, place}, after_erasure(all.at(place), still_named));
 }
 
 }  // namespace

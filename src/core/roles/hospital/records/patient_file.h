@@ -60,7 +60,6 @@ struct FileRecord {
   std::optional<RecordDamage> damage{};
   RecordHold hold{};
 
-  [[nodiscard]] bool is_for_emergencies() const { return !is_notice && !excluded_since && !is_hidden_as_repeat; }
   static auto fields(auto& self, auto visit) {
     return visit(self.place, self.htxm, self.terms, self.body, self.title, self.medium, self.size, self.is_erased, self.is_hidden,
                  self.is_notice, self.is_imported, self.digest, self.replaces, self.withdraws, self.keywords, self.derivation);

@@ -10,6 +10,7 @@
 #include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/due_excerpts.h"
 #include "core/roles/hospital/state/name_changes.h"
+#include "core/roles/hospital/state/name_match_rows.h"
 
 namespace caduceus::roles {
 namespace {
@@ -226,6 +227,7 @@ void release_record(WriteSet& step, const HeldRecord& record) {
   step.erase(records_by_place, {record.patient, record.place});
   SearchIndexWriter(step).remove(record);
   step.erase(record_facts, {record.patient, record.place});
+  step.erase(name_matches, {record.patient, record.place});
   drop_outline(step, record.patient);
   note_file_change(step, record.patient);
 }
