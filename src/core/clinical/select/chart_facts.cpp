@@ -27,10 +27,11 @@ std::uint64_t time_of_making(const Source& source, const RecordFacts& facts) {
 }
 
 // A hospital judges by record numbers. So that the wallet agrees with it, no record comes before a withheld one that its hospital stored
-// earlier or in the same batch.
+// earlier or in the same batch. A move puts a whole history into one batch, which the times of signing then order.
 void follow_record_numbers(const Chart& chart, std::vector<JudgedRecord>& records) {
   const auto place_of = [&](std::size_t i) {
-    return std::tuple(std::string_view(chart.sources[i].hospital), chart.sources[i].sequence >> 32U,
+    const Source& source = chart.sources[i];
+    return std::tuple(std::string_view(source.hospital), source.sequence >> 32U, source.written, source.written_millisecond,
                       records[i].standing != Standing::withheld);
   };
   std::vector<std::size_t> order(records.size());

@@ -263,6 +263,14 @@ TEST(disclosure, a_wallet_orders_other_hospitals_history_by_its_dates) {
   EXPECT_EQ(in_wallet(chart_from({diagnosed("Gout"), {diagnosed("Gout", "'recordedDate':'2026-12-26',"), "h2"}}), as_withheld({0})), "w-");
 }
 
+TEST(disclosure, a_wallet_orders_a_moved_history_by_its_times_of_signing) {
+  Chart chart = chart_from({diagnosed("Gout"), diagnosed("Gout"), remark("Has gout")});
+  for (Source& source : chart.sources) source.sequence = std::uint64_t{1} << 32U;
+  EXPECT_EQ(in_wallet(chart, as_withheld({1})), "xwx");
+  chart.sources[0].written = chart.sources[1].written;
+  EXPECT_EQ(in_wallet(chart, as_withheld({1})), "-w-");
+}
+
 TEST(disclosure, judging_costs_in_proportion_to_the_records) {
   for (const std::size_t size : {100U, 1000U}) {
     std::vector<Written> written{hiv_care()};
