@@ -76,6 +76,8 @@ bool is_stop_key_everywhere(const WriteSet& step, const Identity& patient) {
   return kept && kept->is_everywhere;
 }
 
+void drop_stop_key(WriteSet& step, const Identity& patient) { step.erase(stop_keys, patient); }
+
 bool stop_tags_await_analysis(const WriteSet& step, const PatientFile& file, const FileCover& cover) {
   for (std::size_t i = 0; cover.has_marks && i < cover.records.size(); ++i) {
     if (file.facts(i) == nullptr && gives_stop_tags(file.records()[i], cover.records[i]))

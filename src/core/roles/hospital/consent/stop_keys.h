@@ -8,6 +8,8 @@ namespace caduceus::roles {
 
 // Says whether all of the patient's hospitals have the key. Until then a stop has to pass, because its entry elsewhere would look current.
 [[nodiscard]] bool is_stop_key_everywhere(const WriteSet& step, const Identity& patient);
+// Erases the key when the patient's link ends.
+void drop_stop_key(WriteSet& step, const Identity& patient);
 
 // Returns nothing if the cover has no marks, or the patient has sent no key. A record that awaits its analysis has no tags.
 // REQUIRES: the facts were read.

@@ -1,6 +1,7 @@
 // Tests the stop tags of two hospitals of one patient.
 #include "core/roles/hospital/consent/stop_keys.h"
 
+#include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "test/catalogue_tables.h"
 
 namespace caduceus::roles {
@@ -95,6 +96,13 @@ TEST_F(StopKeysTest, AGrantWithoutMarksAndAPatientWithoutAKeyHaveNoTags) {
   CatalogueTables keyless;
   keyless.grant({});
   EXPECT_FALSE(keyless.ask()->stop_tags);
+}
+
+TEST_F(StopKeysTest, TheKeyIsErasedWithTheLink) {
+  const auto is_stored = [&] { return step.get_bytes(hospital_table::stop_keys.id, encode(patient)).has_value(); };
+  EXPECT_TRUE(is_stored());
+  end_agreement(step, patient);
+  EXPECT_FALSE(is_stored());
 }
 
 TEST_F(StopKeysTest, TheSameKeyAgainIsNoChange) {

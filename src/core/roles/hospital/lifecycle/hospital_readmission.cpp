@@ -6,6 +6,7 @@
 #include "core/roles/hospital/consent/health_links.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/consent/rights.h"
+#include "core/roles/hospital/consent/stop_keys.h"
 #include "core/roles/hospital/consent/team_grants.h"
 #include "core/roles/hospital/lifecycle/retirement_notices.h"
 #include "core/roles/hospital/lifecycle/standings.h"
@@ -97,6 +98,7 @@ void end_grants(WriteSet& step, const Identity& patient) {
   end_emergencies(step, patient);
   drop_team_grants(step, patient);
   drop_all_hidden_names(step, patient);
+  drop_stop_key(step, patient);
 }
 
 void move(WriteSet& step, const TransactionHash& htxm, const Identity& patient, const RecordPlace& place, std::uint32_t n,
