@@ -41,7 +41,7 @@ caduceus_library(patient_client
           patient/records/own_records.h patient/sharing/patient_grants.h patient/patient_operations.h patient/account/desk_code.h
           patient/session/own_entry.h patient/session/leaving.h patient/consent/patient_proposal.h patient/sync/notification_settings.h
           patient/records/opaque_logs.h patient/records/earlier_keys.h patient/consent/consent_upkeep.h
-          patient/consent/following.h patient/consent/stop_upkeep.h
+          patient/consent/following.h patient/consent/stop_upkeep.h patient/consent/judged_records.h patient/consent/name_upkeep.h
           patient/records/record_readings.h patient/records/record_pages.h
           patient/consent/sharing_offers.h patient/consent/pending_erasures.h patient/session/devices.h patient/session/wallet_names.h
           patient/consent/chosen_summary.h patient/chart/export_all.h patient/consent/patient_links.h patient/records/error_reports.h
@@ -63,6 +63,7 @@ caduceus_library(patient_client
           patient/sync/patient_sync.cpp patient/session/unwitnessed_choices.cpp patient/account/patient_visit.cpp
           patient/records/record_content.cpp patient/audit/staff_activity.cpp patient/account/patient_privacy.cpp
           patient/consent/pending_erasures.cpp patient/consent/stop_upkeep.cpp patient/records/opaque_logs.cpp
+          patient/consent/judged_records.cpp patient/consent/name_upkeep.cpp
           patient/records/earlier_keys.cpp patient/consent/consent_upkeep.cpp patient/consent/following.cpp patient/sharing/granting.cpp
           patient/sharing/shared_list.cpp patient/records/record_readings.cpp patient/records/record_pages.cpp
           patient/consent/sharing_offers.cpp patient/session/devices.cpp patient/session/wallet_names.cpp patient/session/askers.cpp
@@ -186,6 +187,7 @@ caduceus_test(client
           hospital/status/hospital_status_test.cpp hospital/people/kept_licences_test.cpp hospital/session/record_search_test.cpp
           network/receipt_file_test.cpp network/silent_hosts_test.cpp operation/report_test.cpp patient/audit/access_report_test.cpp
           patient/records/own_records_test.cpp patient/sharing/patient_grants_test.cpp patient/consent/sharing_offers_test.cpp
+          patient/consent/name_upkeep_test.cpp
           patient/chart/own_documents_test.cpp directory/privacy_text_test.cpp patient/emergency/index_order_test.cpp
           patient/records/patient_summary_test.cpp patient/session/wallet_backup_test.cpp patient/session/wallet_test.cpp
           words/columns_test.cpp words/refusals_test.cpp doctor/session/record_copies_test.cpp patient/session/wallet_names_test.cpp

@@ -42,7 +42,12 @@ async function keepsTheDoctorUpToDate() {
   await app.sees('Warfarin');
   await net.ask(card, 'family medicine', ['--hours', '8760']);
   await app.follow('Answer');
-  for (const text of ['2 records', 'may be outdated, but not how', 'A PDF or picture cannot be checked', 'can check only its own records'])
+  for (const text of [
+    '2 records',
+    'may be outdated, but not how',
+    'A PDF or picture cannot be checked',
+    'the reader learns that you go there',
+  ])
     await app.sees(text);
   await look('request');
   await app.press('Share these and new ones');

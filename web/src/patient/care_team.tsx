@@ -8,7 +8,7 @@ import { useHistoryState } from "../route.ts";
 import { say } from "../words/following.ts";
 import { say as sayPatient } from "../words/patient.ts";
 import { ShareForm, useFollowing } from "./following.tsx";
-import { call, useReport } from "./operations.ts";
+import { useReport } from "./operations.ts";
 import { useProposal, useSelection } from "./selection.tsx";
 import { GrantedPage } from "./sharing.tsx";
 
@@ -19,21 +19,22 @@ export function CareTeamPage({ hospital }: { hospital?: string }) {
     status?.hospitals.find((one) => one === hospital) ?? status?.hospitals[0] ?? "",
   );
   const [days, setDays] = useHistoryState("days", "7");
-  const { report, error } = useProposal(team ? { all: true, reader: team } : undefined);
+  const asked = team ? { all: true, reader: team } : undefined;
+  const { report, error } = useProposal(asked);
   const owner = `${status?.identity} at ${team}`;
   const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => one.proposed);
-  const following = useFollowing({ owner, mustFollow: true, isScoped: true, proposal: report, chosen });
+  const following = useFollowing({ owner, mustFollow: true, isScoped: true, asked, proposal: report, chosen });
   const [granted, setGranted] = useState<GivenConsent>();
-  const allow = async () => {
+  const inputFor = () => {
     const terms = { team, days: Number(days), purpose: sayPatient("usual_purpose") };
-    setGranted((await call("grant", { ...terms, ...input(true), ...following.input(true) })).report);
+    return { ...terms, ...input(true), ...following.input(true) };
   };
   if (granted) return <GrantedPage consent={granted} />;
   return (
     <Page title={say("team_title")} up={["sharing"]} lead={say("team_why")}>
       <Troubles of={{ error: error || statusError }} />
       {status && (
-        <ShareForm following={following} onShare={allow}>
+        <ShareForm following={following} inputFor={inputFor} onGranted={setGranted}>
           <Select
             label={say("team_hospital")}
             value={team}

@@ -96,7 +96,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const { chosen, input, fields, brief } = useSelection(question, records, (one) => one.proposed);
   const [wantsChoice, setWantsChoice] = useHistoryState("choosing", false);
   const isBrief = !wantsChoice && records.some((one) => (request.scope ? one.proposed : !isApart(one)));
-  const following = useFollowing({ owner: question, isScoped: !!request.scope, proposal: report, chosen });
+  const following = useFollowing({ owner: question, isScoped: !!request.scope, asked: { question }, proposal: report, chosen });
   const [terms, setTerms] = useHistoryState<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);
   const [isSure, setSure] = useState(false);
@@ -107,9 +107,9 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
     if (wantsChoice) document.querySelector<HTMLElement>(".picker")?.focus({ preventScroll: true });
   }, [wantsChoice]);
 
-  const allow = async (follows: boolean) => {
+  const inputFor = (follows: boolean) => {
     const choice = { ...input(follows), ...following.input(follows, terms.uses), hours: terms.hours };
-    onGranted((await call("grant", { question, ...choice, yes: isSure })).report);
+    return { question, ...choice, yes: isSure };
   };
   return (
     <Page title={say("answer_title")} up={["sharing"]}>
@@ -126,7 +126,8 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
       {report && (
         <ShareForm
           following={following}
-          onShare={allow}
+          inputFor={inputFor}
+          onGranted={onGranted}
           beside={
             <>
               {isBrief && <Button onPress={() => setWantsChoice(true)}>{sayConsent("choose_records")}</Button>}
@@ -189,20 +190,21 @@ export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: str
   const [doctor, setDoctor] = useState(forDoctor);
   const to = doctor ?? doctors?.[0] ?? another;
   const reader = to === another ? undefined : to;
-  const { report, error } = useProposal(doctors && { all: true, reader });
+  const asked = doctors && { all: true, reader };
+  const { report, error } = useProposal(asked);
   const preselected = new Set(first?.split(","));
   const [file, setFile] = useState<File>();
   const [purpose, setPurpose] = useState(say("usual_purpose"));
   const owner = status.report?.identity ?? "";
   const { chosen, input, fields } = useSelection(owner, report?.records ?? [], (one) => preselected.has(one.record));
-  const following = useFollowing({ owner, proposal: report, chosen });
+  const following = useFollowing({ owner, asked, proposal: report, chosen });
   const [terms, setTerms] = useState<Terms>({ hours: 168, uses: 3 });
   const [granted, setGranted] = useState<GivenConsent>();
 
-  const allow = async (follows: boolean) => {
+  const inputFor = async (follows: boolean) => {
     const choice = { ...input(follows), ...following.input(follows, terms.uses), hours: terms.hours };
     const who = to === another ? { card: await upload(file!) } : { doctor: to };
-    setGranted((await call("grant", { ...who, purpose, ...choice })).report);
+    return { ...who, purpose, ...choice };
   };
 
   if (granted) return <GrantedPage consent={granted} />;
@@ -210,7 +212,7 @@ export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: str
     <Page title={say("give_title")} up={["sharing"]}>
       <Troubles of={{ error: error || status.error }} />
       {doctors ? (
-        <ShareForm following={following} onShare={allow}>
+        <ShareForm following={following} inputFor={inputFor} onGranted={setGranted}>
           {doctors.length === 0 && <p>{say("no_doctor_yet")}</p>}
           <Select
             label={say("which_doctor")}

@@ -1,15 +1,18 @@
 // Decides about one offer to share more with somebody who already has consent.
 import { useState } from "preact/hooks";
-import type { GivenConsent, ProposedRecord, SharedRecordList, SharingOfferRow } from "../api_types.ts";
+import type { GivenConsent, PatientGrantRow, ProposedRecord, SharedRecordList, SharingOfferRow } from "../api_types.ts";
 import { formatTime } from "../format.ts";
-import { Button, Empty, Form, Loading, Page, Troubles } from "../parts/index.ts";
+import { Button, Empty, Form, Loading, Notice, Page, Troubles } from "../parts/index.ts";
 import { addressOf, go } from "../route.ts";
 import { say as sayConsent } from "../words/consent.ts";
 import { say } from "../words/following.ts";
+import { say as sayOthers } from "../words/other_hospitals.ts";
 import { say as sayPatient } from "../words/patient.ts";
 import { FollowingHints, ShareForm, topicsAmong, useFollowing } from "./following.tsx";
 import { offerWords } from "./offer_words.ts";
 import { call, isRevocable, useReport } from "./operations.ts";
+import { OtherHospitals, useOtherHospitals } from "./other_hospitals.tsx";
+import { RecordWords } from "./record_picker.tsx";
 import { useProposal, useSelection } from "./selection.tsx";
 import { coveredIn } from "./shared_records.tsx";
 import { GrantedPage } from "./sharing.tsx";
@@ -20,6 +23,8 @@ export function OfferPage({ id }: { id: string }) {
   const offer = report?.offers.find((one) => one.offer === id);
   if (renewed) return <GrantedPage consent={renewed} />;
   if (offer?.kind === "older_terms") return <NewTerms of={offer} onGranted={setRenewed} />;
+  if (offer?.kind === "other_hospitals") return <PausedHospitals of={offer} />;
+  if (offer?.kind === "repeats") return <SharedRepeats of={offer} />;
   if (offer) return offer.grant ? <Offer of={offer} /> : <Renewal of={offer} />;
   return (
     <Page title={sayPatient("sharing")} up={["home"]}>
@@ -62,7 +67,55 @@ function Decline({ of: { offer, kind } }: { of: SharingOfferRow }) {
     await call("decline-offer", { offer });
     go("home");
   };
-  return <Button onPress={decline}>{say(kind === "older_terms" ? "keep_terms" : "decline")}</Button>;
+  const label = kind === "repeats" ? sayOthers("keep_sharing") : say(kind === "older_terms" ? "keep_terms" : "decline");
+  return <Button onPress={decline}>{label}</Button>;
+}
+
+function PausedHospitals({ of: offer }: { of: SharingOfferRow }) {
+  const answer = async (tells: boolean) => {
+    await (tells ? call("extend", { grant: offer.grant, "tell-hospitals": true }) : call("decline-offer", { offer: offer.offer }));
+    go("sharing", "records", offer.grant);
+  };
+  const { title, hint } = offerWords(offer);
+  return (
+    <Page title={title} up={["home"]} lead={hint}>
+      <OtherHospitals hospitals={offer.hospitals} onAnswer={answer} />
+    </Page>
+  );
+}
+
+function SharedRepeats({ of: offer }: { of: SharingOfferRow }) {
+  const { grant, records: names } = offer;
+  const { report, error } = useProposal({ all: true, reader: offer.team ?? offer.doctor });
+  const shared = useReport("shared", { grant, offline: true });
+  const covered = shared.report && coveredIn(shared.report);
+  const staying = report?.records.filter((one) => covered?.has(one.record) && !names.includes(one.record)) ?? [];
+  const misleads = staying.some((one) => one.updated_by.some((name) => names.includes(name)));
+  const takeBack = async () => {
+    await call("take-back", { grant, records: names.join(","), "without-updates": misleads });
+    go("sharing", "records", grant);
+  };
+  const { title, hint } = offerWords(offer);
+  return (
+    <Page title={title} up={["home"]} lead={hint}>
+      <Troubles of={{ error: error || shared.error }} />
+      {report && covered ? (
+        <Form send={say("take_back")} kind="danger" onSend={takeBack} beside={<Decline of={offer} />}>
+          {report.records
+            .filter((one) => names.includes(one.record))
+            .map((one) => (
+              <p key={one.record}>
+                <RecordWords of={one} />
+              </p>
+            ))}
+          {misleads && <Notice tone="warning">{say("take_back_update")}</Notice>}
+          <p class="hint">{say("take_back_why")}</p>
+        </Form>
+      ) : (
+        !error && !shared.error && <Loading />
+      )}
+    </Page>
+  );
 }
 
 // A doctor has to meet the new keys first. A care team does not.
@@ -90,7 +143,8 @@ function NewTerms({ of: offer, onGranted }: { of: SharingOfferRow; onGranted: (c
   const reader = team ?? doctor;
   const grants = useReport("grants", { offline: true });
   const shared = useReport("shared", { grant, offline: true });
-  const { report, error } = useProposal({ all: true, reader });
+  const asked = { all: true, reader };
+  const { report, error } = useProposal(asked);
   const old = grants.report?.grants.find((one) => one.grant === grant);
   const followed = grants.report?.grants.filter((one) => one.consent === old?.consent && isRevocable(one) && one.follows.length > 0);
   const hospitals = followed?.map((one) => one.hospital) ?? [];
@@ -102,19 +156,23 @@ function NewTerms({ of: offer, onGranted }: { of: SharingOfferRow; onGranted: (c
   const follows = offer.topics.length > 0;
   const asBefore = follows && { topics: offer.topics, usual: hospitals, usual_if_chosen: hospitals };
   const proposal = report && { ...report, following: { ...report.following, ...asBefore } };
-  const following = useFollowing({ owner: offer.offer, mustFollow: follows || !!team, isScoped: true, proposal, chosen });
+  const following = useFollowing({ owner: offer.offer, mustFollow: follows || !!team, isScoped: true, asked, proposal, chosen });
   const { title, hint } = offerWords(offer);
   const trouble = error || grants.error || shared.error;
-  const renew = async (isFollowing: boolean) => {
-    if (!old) return;
-    const terms = { purpose: old.purpose, seconds: Math.floor((old.expires - Date.now()) / 1000), ...(team ? { team } : { doctor }) };
-    onGranted((await call("grant", { ...terms, ...input(isFollowing), ...following.input(isFollowing, old.uses) })).report);
+  const inputFor = ({ purpose, expires, uses }: PatientGrantRow, isFollowing: boolean) => {
+    const terms = { purpose, seconds: Math.floor((expires - Date.now()) / 1000), ...(team ? { team } : { doctor }) };
+    return { ...terms, ...input(isFollowing), ...following.input(isFollowing, uses) };
   };
   return (
     <Page title={title} up={["home"]} lead={hint}>
       <Troubles of={{ error: trouble }} />
       {old && report && covered ? (
-        <ShareForm following={following} onShare={renew} beside={<Decline of={offer} />}>
+        <ShareForm
+          following={following}
+          inputFor={(isFollowing) => inputFor(old, isFollowing)}
+          onGranted={onGranted}
+          beside={<Decline of={offer} />}
+        >
           <p>{sayConsent("shared", { n: chosen.size, time: formatTime(old.expires) })}</p>
           {chosen.size > 0 && brief}
           {following.fields}
@@ -130,22 +188,29 @@ function Offer({ of: offer }: { of: SharingOfferRow }) {
   const { grant, hospital, kind } = offer;
   const follows = useReport("grants", { offline: true }).report?.grants.find((one) => one.grant === grant)?.follows;
   const topics = kind === "hospital" || offer.history.length > 0 ? topicsAmong(offer.topics) : undefined;
-  const { report, error } = useProposal({ all: true, reader: offer.team ?? offer.doctor, topics });
+  const asked = { all: true, reader: offer.team ?? offer.doctor, topics };
+  const { report, error } = useProposal(asked);
   const shared = useReport("shared", { grant, offline: true });
   const records = report && shared.report && offeredRecords(offer, report.records, shared.report);
-  const { input, fields } = useSelection(offer.offer, records ?? [], (one) => one.proposed);
-  const share = async () => {
-    const hospitals = kind === "hospital" ? [hospital] : undefined;
-    await call("extend", { grant, ...input(kind === "hospital"), hospitals, seen: report?.seen });
+  const { chosen, input, fields } = useSelection(offer.offer, records ?? [], (one) => one.proposed);
+  const otherHospitals = useOtherHospitals(asked, report, chosen);
+  const hospitals = kind === "hospital" ? [hospital] : [];
+  const extend = async (choice: ReturnType<typeof input>, tells: boolean) => {
+    await call("extend", { grant, ...choice, hospitals, "tell-hospitals": tells, seen: report?.seen });
     // What stays unticked is answered, too, unless a record has arrived that the patient has not seen.
     const rest = (await call("offers", { offline: true })).report.offers.find((one) => one.offer === offer.offer)?.records ?? [];
     if (rest.length > 0 && rest.every((one) => offer.records.includes(one))) await call("decline-offer", { offer: offer.offer });
     go("sharing", "records", grant);
   };
+  const share = async () => {
+    const choice = input(kind === "hospital");
+    await otherHospitals.share(hospitals, (tells) => extend(choice, tells));
+  };
   const { title, hint } = offerWords(offer);
   return (
     <Page title={title} up={["home"]} lead={hint}>
       <Troubles of={{ error: error || shared.error }} />
+      {otherHospitals.dialog}
       {!records && !error && !shared.error && <Loading />}
       {records && (
         <Form send={say("share")} onSend={share} beside={<Decline of={offer} />}>

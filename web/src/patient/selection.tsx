@@ -46,6 +46,13 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
     <>
       {caution && <Notice tone="warning">{caution}</Notice>}
       {hidden.length > 0 && <Notice tone="warning">{tellConsent("awaits_erasure", { titles: formatList(hidden) })}</Notice>}
+      {picked
+        .filter((one) => one.for_safety)
+        .map((one) => (
+          <Notice key={one.record} tone="warning" title={<bdi>{one.title}</bdi>}>
+            {one.note}
+          </Notice>
+        ))}
       {choice}
       {lacking.length > 0 && (
         <Notice tone="warning" title={sayConsent("outdated")}>

@@ -10,6 +10,10 @@ export const { say, tell, table } = wordsOf({
     "The reader misses a new allergy or medicine. They can be told that an entry may be outdated, but not how it has changed.",
     "对方看不到新的过敏或用药记录。已共享的内容有变化时，对方可能看到“可能已过时”的提示，但不知道具体变化。",
   ],
+  stops_at: [
+    "For that, the reader learns that you also go to {hospitals}, but gets no records from there.",
+    "为此，对方会得知您也在{hospitals}就诊，但看不到那里的病历。",
+  ],
   with_new: ["With new ones:", "含新病历："],
   price: [
     "Unless it is labelled sensitive, a new record can be read before you see it, and may name something that you left out.",
@@ -21,18 +25,19 @@ export const { say, tell, table } = wordsOf({
   ],
   which_new: ["Which new records?", "共享哪些新病历？"],
   topics: ["New records about", "新病历的类别"],
-  hospitals: ["New records from", "新病历的来源医院"],
+  which_hospitals: ["Which hospitals?", "包括哪些医院？"],
+  hospitals: ["New records, or notice that an entry may be outdated, from", "新病历或“可能已过时”提示的来源医院"],
   hospitals_hint: [
-    "They come from {hospitals}, so the reader learns that you go there. Each hospital can check only its own records for what you left out.",
-    "新病历来自{hospitals}，对方因此会得知您在那里就诊。每家医院只能依据本院的病历来核对您未共享的内容。",
+    "They come from {hospitals}, so the reader learns that you go there.",
+    "新病历来自{hospitals}，对方因此会得知您在那里就诊。",
   ],
   hidden: [
-    "You left out these conditions, so a new record that names one may wait for your decision, even an allergy or a stop: {names}.",
-    "您未共享以下健康问题，因此提到它们的新病历（即使是过敏或停药）也可能要等您决定后才会共享：{names}。",
+    "You left out these conditions, so a new record that names one may wait for your decision, unless it has a new allergy: {names}.",
+    "您未共享以下健康问题，因此提到它们的新病历（新的过敏记录除外）可能要等您决定后才会共享：{names}。",
   ],
   choose_both: [
-    "Choose at least one topic and one hospital under “Which new records?”.",
-    "请在“共享哪些新病历？”中至少选择一个类别和一家医院。",
+    "Choose at least one topic under “Which new records?”, and one hospital under “Which hospitals?”.",
+    "请在“共享哪些新病历？”中至少选择一个类别，并在“包括哪些医院？”中至少选择一家医院。",
   ],
   only_new: ["Share only new records", "仅共享今后的新病历"],
   follows: ["New records from {hospitals} are added: {topics}.", "{hospitals}的以下新病历会自动加入：{topics}。"],

@@ -179,6 +179,11 @@ export const table: Record<string, Text> = {
     "you have hidden or left out every hospital: choose one, or share without later records",
     "所有医院都已被隐藏或排除：请选择一家，或不包含今后的病历",
   ],
+  "New records at {0} are not shared, not even allergies, because they could name something that you keep private. To share them, use --tell-hospitals.":
+    [
+      "New records at {0} are not shared, not even allergies, because they could name something that you keep private.",
+      "{0}的新病历（包括过敏记录）不会共享，因为其中可能提到您保密的内容。",
+    ],
   "this grant does not follow: give a new one with --follow": [
     "this consent does not include later records: share again, and include them",
     "此授权不包含今后的病历：请重新共享并选上",

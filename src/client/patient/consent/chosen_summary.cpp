@@ -89,23 +89,15 @@ PatientSummary part_of_summary(const roles::WriteSet& step, const PatientSummary
   return std::make_shared<PatientSummary>(part_of_summary(wallet.step(), *whole, choice.chosen, &wallet));
 }
 
-std::set<std::size_t> sensitive_sources(const roles::WriteSet& step, const PatientSummary& summary, const std::set<std::size_t>& among) {
-  const std::set<TransactionHash> excluded = pat::excluded_records(step);
-  std::set<std::size_t> all;
-  for (const std::size_t i : among) {
-    const bool is_labelled = summary.chart.sources[i].is_parsed() && clinical::is_sensitive_record(summary.json_of(step, i));
-    if (is_labelled || excluded.contains(summary.records[i].htxm())) all.insert(i);
-  }
-  return all;
-}
-
 [[gnu::noinline]] void warn_of_sensitive_records(const Wallet& wallet, const PatientSummary& summary, std::vector<Message>& troubles) {
-  std::set<std::size_t> current;
-  for (std::size_t i = 0; i < summary.records.size(); ++i) {
-    if (summary.chart.sources[i].feeds_chart()) current.insert(i);
-  }
+  const roles::WriteSet step = wallet.step();
+  const std::set<TransactionHash> hidden = pat::excluded_records(step);
   clinical::Texts names;
-  for (const std::size_t i : sensitive_sources(wallet.step(), summary, current)) names.push_back(summary.chart.sources[i].name);
+  for (std::size_t i = 0; i < summary.records.size(); ++i) {
+    const clinical::Source& source = summary.chart.sources[i];
+    if (source.feeds_chart() && is_sensitive_source(summary, i, source.is_parsed() ? summary.json_of(step, i) : "", hidden))
+      names.push_back(source.name);
+  }
   if (names.empty()) return;
   troubles.push_back(
       Failure("The file includes sensitive records: {0}. Leave them out with --proposed."_t, {clinical::joined(names, ",")}));

@@ -15,9 +15,6 @@ namespace caduceus {
 [[nodiscard]] Result<std::shared_ptr<const PatientSummary>> chosen_summary(Wallet& wallet, const RecordChoice& input,
                                                                            LongRecords long_records, std::vector<Message>& troubles);
 
-// Returns the sources that have a security label, or are excluded from emergencies.
-[[nodiscard]] std::set<std::size_t> sensitive_sources(const roles::WriteSet& step, const PatientSummary& summary,
-                                                      const std::set<std::size_t>& among);
 // Names the sensitive records of a summary that nobody has chosen.
 void warn_of_sensitive_records(const Wallet& wallet, const PatientSummary& summary, std::vector<Message>& troubles);
 

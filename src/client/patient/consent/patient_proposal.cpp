@@ -3,7 +3,6 @@
 #include "client/patient/records/record_pages.h"
 #include "client/patient/session/wallet_names.h"
 #include "core/base/shown_text.h"
-#include "core/clinical/read/original.h"
 #include "core/clinical/select/proposal.h"
 #include "core/clinical/show/record_heading.h"
 #include "core/roles/consent_request.h"
@@ -16,25 +15,11 @@ namespace {
 
 namespace pat = roles::patient;
 
-struct SourceMarks {
-  std::set<std::size_t> sensitive, partly_read;
-};
-SourceMarks source_marks(const roles::WriteSet& step, const PatientSummary& summary) {
-  const std::set<TransactionHash> excluded = pat::excluded_records(step);
-  SourceMarks all;
-  for (std::size_t i = 0; i < summary.records.size(); ++i) {
-    const std::string json = summary.chart.sources[i].content == clinical::Content::fhir ? summary.json_of(step, i) : "";
-    if (excluded.contains(summary.records[i].htxm()) || clinical::is_sensitive_record(json)) all.sensitive.insert(i);
-    if (clinical::is_partly_read(json)) all.partly_read.insert(i);
-  }
-  return all;
-}
-
 // Finds the records that the patient left out for a reader or took back, and has not shared with them since.
 class EarlierChoices {
  public:
-  EarlierChoices(const roles::WriteSet& step, const PatientSummary& summary) : step_(step), summary_(summary) {
-    for (const pat::HeldRecord& record : summary.records) {
+  EarlierChoices(const roles::WriteSet& step, const JudgedRecords& judged) : step_(step), judged_(judged), summary_(judged.summary()) {
+    for (const pat::HeldRecord& record : summary_.records) {
       const auto versions = pat::versions_up_to(step, record.htxm());
       const auto first = versions.size() > 1 ? step.get(pat::records_by_hash, versions.back()) : std::nullopt;
       if (first) first_versions_.emplace(record.name(), *first);
@@ -55,19 +40,46 @@ class EarlierChoices {
       const pat::GrantView grant = pat::view_of(step_, std::move(held));
       if (grant.reader() == reader && !grant.lacks_terms()) decisions[grant.held.made].push_back(grant);
     }
-    for (const auto& [made, given] : decisions) {
-      for (const pat::GrantView& grant : given) add_left_out(grant);
-      for (const pat::GrantView& grant : given) remove_shared(grant);
-    }
     std::set<std::size_t> all;
     for (std::size_t i = 0; i < summary_.records.size(); ++i) {
-      if (withheld_.contains(first_version_of(summary_.records[i].name())) || pat::is_taken_back(step_, reader, summary_.records[i]))
-        all.insert(i);
+      if (pat::is_taken_back(step_, reader, summary_.records[i])) all.insert(i);
+    }
+    for (const auto& [made, given] : decisions) {
+      pat::RecordNames unticked;
+      for (const pat::GrantView& grant : given) add_left_out(grant, unticked);
+      remove_repeats(unticked, all);
+      withheld_.merge(unticked);
+      for (const pat::GrantView& grant : given) remove_shared(grant);
+      const pat::RecordNames for_safety = pat::chosen_for_safety(step_, given);
+      for (const pat::GrantView& grant : given) {
+        for (const RecordPlace& place : grant.chosen()) {
+          if (!for_safety.contains({grant.hospital(), place})) ticked_.insert(record_of(grant, place));
+        }
+      }
+    }
+    for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+      if (withheld_.contains(first_version_of(summary_.records[i].name()))) all.insert(i);
     }
     return all;
   }
 
  private:
+  // The app had unticked the repeats itself. If they counted as left out, each consent would hide more names than the one before.
+  void remove_repeats(pat::RecordNames& unticked, const std::set<std::size_t>& taken_back) const {
+    if (unticked.empty() || (withheld_.empty() && taken_back.empty() && judged_.sensitive().empty())) return;
+    clinical::Standings standings;
+    for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+      const pat::RecordName first = first_version_of(summary_.records[i].name());
+      if (ticked_.contains(first)) standings[i] = clinical::Standing::ticked;
+      if (withheld_.contains(first) || taken_back.contains(i) || (judged_.sensitive().contains(i) && !ticked_.contains(first)))
+        standings[i] = clinical::Standing::withheld;
+    }
+    const clinical::DisclosureJudge judge = judged_.judge(standings);
+    for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+      if (judge.verdict(i).is_repeat && !judge.verdict(i).is_withheld) unticked.erase(first_version_of(summary_.records[i].name()));
+    }
+  }
+
   // A choice about one version is a choice about the record.
   [[nodiscard]] pat::RecordName first_version_of(const pat::RecordName& name) const {
     const auto found = first_versions_.find(name);
@@ -80,19 +92,23 @@ class EarlierChoices {
     return first_version_of(htxm ? step_.get(pat::records_by_hash, *htxm).value_or(then) : then);
   }
 
-  void add_left_out(const pat::GrantView& grant) {
+  void add_left_out(const pat::GrantView& grant, pat::RecordNames& unticked) {
     const Withheld named = pat::withheld_by(step_, grant).value_or(Withheld{});
-    for (const WithheldRecord& one : named.records.items) withheld_.insert(record_of(grant, one.place));
+    for (const WithheldRecord& one : named.records.items) {
+      if (one.place != catalogue_place) unticked.insert(record_of(grant, one.place));
+    }
+    // Such a grant has no topics to say what was proposed.
+    if (grant.is_without_records()) return;
     // A hospital where everything was left out has no grant, so the proposal is made again.
     roles::RequestScope scope{clinical::topics_to_propose(grant.topics()), {}, {}};
     if (grant.reader().role == Role::hospital) scope.topics = clinical::topics_to_follow(0);
     if (const auto request = step_.get(pat::questions, grant.held.question)) scope = request->scoped.value.value_or(pat::HeldScope{}).scope;
     if (scope.topics == 0 || !answered_.insert(pat::consent_id(grant.held)).second) return;
     auto& offered = by_scope_[encode(scope)];
-    if (offered.empty()) offered = propose(summary_.chart, clinical_scope(scope), {});
+    if (offered.empty()) offered = propose(summary_.chart, judged_.facts(), clinical_scope(scope), {});
     for (std::size_t i = 0; i < offered.size(); ++i) {
       if (offered[i].is_proposed && summary_.records[i].notice.terms.written < grant.held.made)
-        withheld_.insert(first_version_of(summary_.records[i].name()));
+        unticked.insert(first_version_of(summary_.records[i].name()));
     }
   }
 
@@ -113,21 +129,45 @@ class EarlierChoices {
   }
 
   const roles::WriteSet& step_;
+  const JudgedRecords& judged_;
   const PatientSummary& summary_;
   bool has_renumbered_ = step_.has_under(pat::renumbered_records, {});
-  pat::RecordNames withheld_;  // by their first versions
+  pat::RecordNames withheld_, ticked_;  // by their first versions
   std::map<pat::RecordName, pat::RecordName> first_versions_;  // of corrections
   std::map<Bytes, std::vector<clinical::SourceProposal>> by_scope_;
   std::set<pat::QuestionId> answered_;
 };
 
-std::string proposal_note(Language language, const ProposedRecord& row, const clinical::Texts& hidden, bool was_withheld) {
+// Says which withheld record a repeat gives away.
+std::string repeat_reason(const JudgedRecords& judged, const clinical::SourceProposal& one) {
+  const clinical::Chart& chart = judged.summary().chart;
+  const std::size_t cause = one.disclosure.cause.value_or(one.disclosure.updates.value_or(0));
+  const std::string& day = chart.sources.at(cause).date;
+  if (one.hidden_names.empty()) return say(chart.language, "it updates a record of {0} that is not shared."_t, {day});
+  const Wording reason = judged.sensitive().contains(cause) ? "it names {0}, from a sensitive record of {1}."_t
+                                                            : "it names {0}, from a record of {1} that you left out."_t;
+  return say(chart.language, reason, {one_line(clinical::Formatter(chart.language).list(one.hidden_names)), day});
+}
+
+std::string proposal_note(const JudgedRecords& judged, const ProposedRecord& row, const clinical::SourceProposal& one, bool was_withheld) {
+  const Language language = judged.summary().chart.language;
   if (was_withheld) return say(language, "You did not share it with this doctor last time."_t);
-  if (!hidden.empty())
-    return say(language, "Sensitive: it mentions {0}, which you have kept private."_t, {clinical::Formatter(language).list(hidden)});
+  if (row.repeat) return say(language, row.fits ? "Not selected: {0}"_t : "Sensitive: {0}"_t, {repeat_reason(judged, one)});
   if (row.sensitive) return say(language, "Sensitive: shared only if you choose it."_t);
+  if (row.for_safety)
+    return say(language, "It has a new allergy or a stop, which matters for your safety. But {0}"_t, {repeat_reason(judged, one)});
   if (row.unread) return say(language, "Its contents could not be read: please decide yourself."_t);
   return row.proposed && !row.fits ? say(language, "Updates another suggested record."_t) : "";
+}
+
+// A record that the reader has been given opens its names. Any other may be proposed, unless it is sensitive or was `left_out`.
+clinical::Standings proposal_standings(const roles::WriteSet& step, const JudgedRecords& judged, const std::optional<Identity>& reader,
+                                       const std::set<std::size_t>& left_out) {
+  if (!reader) return clinical::as_withheld(judged.sensitive());
+  clinical::Standings all = judged.for_reader(step, {*reader});
+  std::erase_if(all, [](const auto& one) { return one.second == clinical::Standing::unshared; });
+  for (const std::size_t source : left_out) all[source] = clinical::Standing::withheld;
+  return all;
 }
 
 std::string content_note(Language language, bool is_partly_read, bool has_text) {
@@ -171,21 +211,12 @@ Result<pat::RecordNames> records_among(const Wallet& wallet, const ProposalScope
 
 }  // namespace
 
-bool is_readers_own(const roles::WriteSet& step, const pat::HeldRecord& record, const Identity& reader) {
-  return reader.role == Role::doctor && record.notice.terms.doctor.name == reader.name && !outside_employer(step, record.notice.terms);
-}
-
-std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
-                                         Language language, Time now) {
-  PatientSummary summary = for_choosing(step, summary_of(step, std::move(long_records), language, now));
-  for (std::size_t i = 0; scope.reader && i < summary.records.size(); ++i)
-    summary.chart.sources[i].is_own = is_readers_own(step, summary.records[i], *scope.reader);
-  auto [sensitive, partly_read] = source_marks(step, summary);
-  std::set<std::size_t> withheld;
-  if (scope.reader) withheld = EarlierChoices(step, summary).withheld_sources(*scope.reader);
-  for (const std::size_t source : sensitive) withheld.erase(source);
-  sensitive.insert(withheld.begin(), withheld.end());
-  auto proposals = propose(summary.chart, scope.wanted, sensitive);
+std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const JudgedRecords& judged, const ProposalScope& scope) {
+  const PatientSummary& summary = judged.summary();
+  const Language language = summary.chart.language;
+  const std::set<std::size_t> left_out =
+      scope.reader ? EarlierChoices(step, judged).withheld_sources(*scope.reader) : std::set<std::size_t>();
+  auto proposals = propose(summary.chart, judged.facts(), scope.wanted, proposal_standings(step, judged, scope.reader, left_out));
   const auto entries = entries_by_source(summary.chart);
   const std::string caution = unloaded_warning(step, language);
   std::vector<ProposedRecord> all;
@@ -196,19 +227,23 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
     if (roles::is_desk_notice(summary.records[i].notice.terms.doctor)) continue;
     clinical::SourceProposal& one = proposals[i];
     const bool is_unread = source.is_left_out() && source.content != clinical::Content::document;
+    // Each consent needs its own tick for a sensitive record, even if another one has it.
+    const bool is_sensitive = judged.sensitive().contains(i);
     ProposedRecord row{source.name,
                        short_name(record.hospital),
                        record_heading(clinical::Formatter(language), source, entries[i]).title,
                        source.date,
                        std::move(one.contents),
                        one.fits,
-                       one.is_proposed,
-                       one.is_sensitive,
+                       one.is_proposed && !is_sensitive,
+                       one.is_sensitive || is_sensitive,
                        is_unread,
                        {},
                        {}};
-    row.note = clinical::joined({proposal_note(language, row, one.hidden_problems, withheld.contains(i)),
-                                 content_note(language, partly_read.contains(i), one.has_text)},
+    row.repeat = one.disclosure.is_repeat && !one.disclosure.is_withheld;
+    row.for_safety = one.disclosure.is_for_safety;
+    row.note = clinical::joined({proposal_note(judged, row, one, left_out.contains(i) && !is_sensitive),
+                                 content_note(language, judged.is_partly_read(i), one.has_text)},
                                 " ");
     if ((row.proposed || scope.hospital) && !caution.empty()) row.caution = caution;
     const std::string instant = record_instant(summary.records[i].notice.title.value, source.date, source.written, entries[i]);
@@ -222,11 +257,16 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Prop
   return all;
 }
 
-std::vector<TransactionHash> records_kept_from(const roles::WriteSet& step, const PatientSummary& summary, const Identity& reader) {
-  const std::set<std::size_t> sources = EarlierChoices(step, summary).withheld_sources(reader);
+std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
+                                         Language language, Time now) {
+  return proposal_for(step, JudgedRecords(step, std::move(long_records), language, now), scope);
+}
+
+std::vector<TransactionHash> records_kept_from(const roles::WriteSet& step, const JudgedRecords& judged, const Identity& reader) {
+  const std::set<std::size_t> sources = EarlierChoices(step, judged).withheld_sources(reader);
   std::vector<TransactionHash> all;
   all.reserve(sources.size());
-  for (const std::size_t source : sources) all.push_back(summary.records[source].htxm());
+  for (const std::size_t source : sources) all.push_back(judged.summary().records[source].htxm());
   return all;
 }
 
@@ -333,7 +373,28 @@ Result<void> choose_records(const Wallet& wallet, const ProposalScope& scope, co
   }
   const auto is_withheld = [&](const ProposedRecord& one) { return one.is_at_stake() && !names.contains(one.record); };
   TRY(choice.withheld, records_among(wallet, scope, offered, is_withheld, input.without));
+  note_verdicts(offered, choice);
   return read_seen(wallet, input.seen, choice);
+}
+
+void note_verdicts(const std::vector<ProposedRecord>& offered, pat::ConsentChoice& choice) {
+  std::set<std::string> chosen, for_safety, repeats;
+  for (const pat::RecordName& one : choice.chosen) chosen.insert(to_string(one));
+  for (const ProposedRecord& row : offered) {
+    if (row.for_safety) for_safety.insert(row.record);
+    if (row.repeat) repeats.insert(row.record);
+  }
+  // A hospital marks what an old record updates only if the terms name that record.
+  for (const ProposedRecord& row : offered) {
+    if (row.sensitive && !chosen.contains(row.record)) continue;
+    for (const std::string& update : row.updated_by) repeats.erase(update);
+  }
+  for (const pat::RecordName& one : choice.chosen) {
+    if (for_safety.contains(to_string(one))) choice.for_safety.insert(one);
+  }
+  for (const pat::RecordName& one : choice.withheld) {
+    if (repeats.contains(to_string(one))) choice.repeats.insert(one);
+  }
 }
 
 std::string seen_text(const roles::WriteSet& step) {

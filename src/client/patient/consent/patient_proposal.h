@@ -2,7 +2,7 @@
 // own choice. Nothing of a proposal leaves the wallet.
 #pragma once
 
-#include "client/patient/records/patient_summary.h"
+#include "client/patient/consent/judged_records.h"
 #include "core/roles/patient/consent/shared_records.h"
 
 namespace caduceus {
@@ -24,8 +24,10 @@ struct ProposedRecord {
   Omittable<std::string> caution{};  // why a proposed record may be sensitive all the same
   Omittable<std::string> instant{};  // the time behind `date`
   bool hidden = false;  // from doctors, by an order to erase it
+  bool repeat = false;  // It is sensitive only because it gives away another record.
+  bool for_safety = false;  // It names something hidden, and is not sensitive because it has a new allergy or a stop.
   CADUCEUS_KEYS(ProposedRecord, record, hospital, title, date, contents, fits, proposed, sensitive, unread, note, updated_by, problems,
-                dangers, topics, caution, instant, hidden);
+                dangers, topics, caution, instant, hidden, repeat, for_safety);
 
   // Such a record counts as withheld unless it is chosen.
   [[nodiscard]] bool is_at_stake() const { return proposed || sensitive; }
@@ -38,14 +40,15 @@ struct ProposalScope {
 };
 [[nodiscard]] ProposalScope proposal_scope(const roles::patient::HeldQuestion& request);
 
-// Says whether the reader wrote the record, and so reads it without a consent. A care team has no records of its own, and
-// another hospital than the author's gives nothing to an author.
-[[nodiscard]] bool is_readers_own(const roles::WriteSet& step, const roles::patient::HeldRecord& record, const Identity& reader);
 // Lists the current records in the scope's hospitals, the newest first.
+[[nodiscard]] std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const JudgedRecords& judged,
+                                                       const ProposalScope& scope);
+// Does the same for a caller that has no other use for the chart.
 [[nodiscard]] std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const ProposalScope& scope, LongRecords long_records,
                                                        Language language, Time now);
-// Returns the records that the patient left out for a doctor or care team, or took back, the newest first.
-[[nodiscard]] std::vector<TransactionHash> records_kept_from(const roles::WriteSet& step, const PatientSummary& summary,
+// Returns the records that the patient left out for a doctor or care team, or took back, the newest first. A record that was not
+// proposed because it repeats another one is not among them.
+[[nodiscard]] std::vector<TransactionHash> records_kept_from(const roles::WriteSet& step, const JudgedRecords& judged,
                                                              const Identity& reader);
 
 void declare_topics(const Command& command, std::vector<std::string>& keys);
@@ -77,6 +80,9 @@ struct RecordChoice {
 [[nodiscard]] Result<void> choose_records(const Wallet& wallet, const ProposalScope& scope, const std::vector<ProposedRecord>& offered,
                                           const RecordChoice& input, const std::set<std::string>& shared,
                                           roles::patient::ConsentChoice& choice, std::vector<Message>& troubles);
+
+// Fills in which of the chosen records pass only for safety, and which of the withheld ones are mere repeats.
+void note_verdicts(const std::vector<ProposedRecord>& offered, roles::patient::ConsentChoice& choice);
 
 // Returns RecordChoice::seen, which names the newest record of each hospital.
 [[nodiscard]] std::string seen_text(const roles::WriteSet& step);

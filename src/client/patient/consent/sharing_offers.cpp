@@ -6,6 +6,7 @@
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/patient/account/patient_succession.h"
 #include "core/roles/patient/audit/patient_news.h"
+#include "core/roles/patient/consent/name_lists.h"
 #include "core/roles/patient/consent/shared_records.h"
 #include "core/roles/patient/consent/sharing_choices.h"
 #include "core/roles/patient/records/lost_records.h"
@@ -47,6 +48,8 @@ class OfferFinder {
     add_held_back(all);
     add_hospitals(all);
     add_older_terms(all);
+    add_other_hospitals(all);
+    add_repeats(all);
     const pat::GrantView& longest = *std::ranges::max_element(all, {}, [](const pat::GrantView& one) { return one.held.policy.expires; });
     const auto decided = decided_up_to(all);
     std::set<std::string> news, covered = covered_names(shared_);
@@ -120,6 +123,50 @@ class OfferFinder {
     }
   }
 
+  void add_other_hospitals(std::span<const pat::GrantView> all) {
+    const Identity& reader = all.front().reader();
+    const Bytes32 id = hash({as_bytes("other hospitals"), encode(reader)});
+    for (const pat::GrantView& grant : all) {
+      const Identity& hospital = grant.hospital();
+      if (grant.topics() == 0 || !pat::is_paused(step_, reader, hospital) || pat::answer_at(step_, all, hospital) ||
+          pat::has_lapsed(step_, grant))
+        continue;
+      offers_.try_emplace(id, SharingOffer{id, OfferKind::other_hospitals, grant.held.policy.id, reader})
+          .first->second.paused.insert(hospital);
+    }
+  }
+
+  // A hospital learns a name too late for the records that it has shared already.
+  void add_repeats(std::span<const pat::GrantView> all) {
+    const Identity& reader = all.front().reader();
+    std::optional<pat::RecordNames> repeats;
+    for (const pat::GrantView& grant : all) {
+      const auto list = step_.get(pat::name_lists, pat::NameListKey{reader, grant.hospital()});
+      if (!list || list->names.items.empty()) continue;
+      for (const auto& [name, one] : shared_) {
+        if (one.grant != grant.held.policy.id || one.state != pat::SharedState::added || is_declined(grant, OfferKind::repeats, name))
+          continue;
+        if (!repeats) repeats = repeats_for(reader);
+        if (repeats->contains(name)) add(grant, OfferKind::repeats, name);
+      }
+    }
+  }
+
+  pat::RecordNames repeats_for(const Identity& reader) {
+    const clinical::DisclosureJudge judge = judged().judge(judged().for_reader(step_, {reader}));
+    const std::vector<pat::HeldRecord>& records = judged().summary().records;
+    pat::RecordNames all;
+    for (std::size_t i = 0; i < records.size(); ++i) {
+      if (judge.verdict(i).is_repeat) all.insert(records[i].name());
+    }
+    return all;
+  }
+
+  const JudgedRecords& judged() {
+    if (!judged_) judged_.emplace(step_, LongRecords(), Language::english, now_);
+    return *judged_;
+  }
+
   // Returns the cursors of the reader's first decision, after which records are new to the patient. At other hospitals, time decides.
   [[nodiscard]] pat::NewestRecords decided_up_to(std::span<const pat::GrantView> all) const {
     pat::NewestRecords cursors;
@@ -147,7 +194,7 @@ class OfferFinder {
   // Returns the records that update what the reader has, or have an allergy or alert that the reader does not know.
   // A stop misleads without the medicine or dose that takes its place, so after one, new medicines count, too.
   std::set<std::string> needed_records(const std::set<std::string>& news, const std::set<std::string>& covered) {
-    if (rows_.empty()) rows_ = proposal_for(step_, {}, {}, Language::english, now_);
+    if (rows_.empty()) rows_ = proposal_for(step_, judged(), {});
     std::set<std::string> known, needed;
     for (const ProposedRecord& row : rows_) {
       if (!covered.contains(row.record)) continue;
@@ -170,7 +217,8 @@ class OfferFinder {
   const roles::WriteSet& step_;
   Time now_;
   std::vector<pat::HeldRecord> records_;  // the current ones
-  std::vector<ProposedRecord> rows_;  // made when they are first needed
+  std::optional<JudgedRecords> judged_;  // made when they are first needed
+  std::vector<ProposedRecord> rows_;  // likewise
   pat::SharedRecords shared_;  // of the present reader
   std::map<Bytes32, SharingOffer> offers_;
 };
@@ -231,7 +279,12 @@ std::vector<SharingOffer> sharing_offers(const roles::WriteSet& step, Time now) 
   return offers;
 }
 
-void decline_offer(roles::WriteSet& step, const SharingOffer& offer) {
+void decline_offer(roles::WriteSet& step, const SharingOffer& offer, Time now) {
+  if (offer.kind == OfferKind::other_hospitals) {
+    const std::vector<pat::GrantView> given = pat::open_grants_by_reader(step, now)[offer.reader];
+    for (const Identity& hospital : offer.paused) pat::note_answer(step, given, hospital, false);
+    return;
+  }
   if (offer.kind != OfferKind::renewal)
     return step.put(pat::declined_offers, offer.id, offer.records.empty() ? catalogue_place : *offer.records.rbegin());
   pat::EarlierConsent earlier = step.get(pat::earlier_consents, offer.reader).value_or(pat::EarlierConsent{});
@@ -258,18 +311,18 @@ std::set<Identity> note_answered_history(roles::WriteSet& step, Time now) {
 
 void note_following_wish(roles::WriteSet& step, const pat::HeldGrant& grant, const Identity& hospital, bool is_wanted) {
   const Bytes32 id = offer_id(grant, OfferKind::hospital, hospital);
-  if (!is_wanted) return decline_offer(step, {id, OfferKind::hospital});
+  if (!is_wanted) return step.put(pat::declined_offers, id, catalogue_place);
   step.erase(pat::declined_offers, id);
 }
 
 void carry_over_consents(roles::WriteSet& step, const roles::WriteSet& old, Time now) {
   const std::vector<pat::GrantView> open = pat::open_grants(old, now);
-  std::optional<PatientSummary> summary;
+  std::optional<JudgedRecords> judged;
   for (const auto& [reader, until] : renewals_of(old)) {
     if (step.get(pat::earlier_consents, reader)) continue;
-    if (!summary) summary = summary_of(old, {}, Language::english, now);
+    if (!judged) judged.emplace(old, LongRecords(), Language::english, now);
     pat::EarlierConsent earlier{until};
-    for (const TransactionHash& htxm : records_kept_from(old, *summary, reader)) {
+    for (const TransactionHash& htxm : records_kept_from(old, *judged, reader)) {
       auto& half = earlier.left_out.items.emplace_back();
       std::copy_n(htxm.begin(), half.size(), half.begin());
     }

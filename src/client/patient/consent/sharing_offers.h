@@ -13,6 +13,8 @@ enum class OfferKind : std::uint8_t {
   renewal,  // of a consent that ended with earlier keys; it has no grant and no hospital
   expired,  // likewise, of one that kept a doctor up to date and has lately run out
   older_terms,  // to give an open consent again with terms of version 2; it has no hospital
+  other_hospitals,  // to tell the paused hospitals of a reader what to look for
+  repeats,  // to take back later records that the reader has, and that give away a sensitive one
 };
 
 struct SharingOffer {
@@ -24,10 +26,11 @@ struct SharingOffer {
   std::set<RecordPlace> records{};
   std::set<RecordPlace> history{};  // those of the records that are held back as history, or correct such a record
   clinical::Topics topics = 0;  // that the grant follows
+  std::set<Identity> paused{};  // the hospitals that `other_hospitals` is about
 };
 [[nodiscard]] std::vector<SharingOffer> sharing_offers(const roles::WriteSet& step, Time now);
-// Later records are offered again.
-void decline_offer(roles::WriteSet& step, const SharingOffer& offer);
+// Later records are offered again. Paused hospitals stay so.
+void decline_offer(roles::WriteSet& step, const SharingOffer& offer, Time now);
 // Makes the choice that ends a reader's notice of waiting history, wherever no offer has such history any more
 // (docs/protocol.md §17, "Waiting history"). Returns the hospitals that have to be told.
 [[nodiscard]] std::set<Identity> note_answered_history(roles::WriteSet& step, Time now);

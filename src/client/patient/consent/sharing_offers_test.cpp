@@ -25,7 +25,7 @@ struct OffersToShare : ConsentingWallet {
     return proposal_for(wallet, {doctor_id, {}, {clinical::all_topics}}, {}, Language::english, Sharing::now);
   }
   void decline() {
-    change([&](WriteSet& one) { decline_offer(one, sharing_offers(one, Sharing::now).at(0)); });
+    change([&](WriteSet& one) { decline_offer(one, sharing_offers(one, Sharing::now).at(0), Sharing::now); });
   }
 };
 
@@ -92,7 +92,7 @@ TEST_F(OffersToShare, have_a_consent_that_followed_and_has_run_out) {
   must(give(choice_of({}, clinical::all_topics)));
   const SharingOffer offer = sharing_offers(view(), end).at(0);
   EXPECT_TRUE(offer.kind == OfferKind::expired && offer.reader == doctor_id);
-  change([&](WriteSet& one) { decline_offer(one, offer); });
+  change([&](WriteSet& one) { decline_offer(one, offer, end); });
   EXPECT_TRUE(sharing_offers(view(), end).empty());
 }
 
@@ -245,7 +245,7 @@ TEST_F(OffersToShare, have_a_consent_of_earlier_keys_without_what_was_left_out) 
   carry_over_consents(third, successor, Sharing::now);
   const SharingOffer offer = sharing_offers(third, Sharing::now).at(0);
   EXPECT_TRUE(offer.kind == OfferKind::renewal && offer.reader == doctor_id);
-  decline_offer(third, offer);
+  decline_offer(third, offer, Sharing::now);
   carry_over_consents(third, successor, Sharing::now);
   EXPECT_TRUE(sharing_offers(third, Sharing::now).empty());
   must(give_consent(successor, self, choice, Sharing::now, world.rng));

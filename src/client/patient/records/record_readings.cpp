@@ -18,6 +18,7 @@ namespace pat = roles::patient;
 constexpr std::uint32_t reading_version = clinical::derivation_version, first_whole_reading = clinical::first_whole_derivation;
 using ReadingKey = std::pair<TransactionHash, std::uint32_t>;  // with the version
 constexpr roles::Table<ReadingKey, RecordReading> record_readings{roles::patient_table::record_readings};
+constexpr roles::Table<TransactionHash, bool> record_labels{roles::patient_table::record_labels};  // whether the record is sensitive
 
 std::vector<std::string> derived_keywords(std::string_view text) {
   // The hospital has chosen the keywords of a patient's export.
@@ -90,6 +91,7 @@ void keep_reading(roles::WriteSet& step, const TransactionHash& htxm, std::strin
     if (step.get(record_readings, older)) step.erase(record_readings, older);
   }
   step.put(record_readings, ReadingKey(htxm, reading_version), reading);
+  if (!text.empty()) step.erase(record_labels, htxm);
 }
 
 std::vector<std::string> record_keywords(const roles::WriteSet& step, const pat::HeldRecord& record) {
@@ -111,6 +113,35 @@ clinical::Topics record_topics(const roles::WriteSet& step, const pat::HeldRecor
     topics |= bit_of(Topic::allergies);
   }
   return topics;
+}
+
+bool may_have_labelled_record(Wallet& wallet) {
+  bool has_label = false;
+  std::vector<pat::RecordName> unread;
+  const roles::WriteSet before = wallet.step();
+  before.for_each_under(pat::records_by_hash, {}, [&](const TransactionHash& htxm, const pat::RecordName& name) {
+    const auto is_labelled = before.get(record_labels, htxm);
+    if (!is_labelled) unread.push_back(name);
+    has_label = is_labelled.value_or(false);
+    return !has_label;
+  });
+  if (has_label || unread.empty()) return has_label;
+  std::map<TransactionHash, bool> found;
+  for (const pat::RecordName& name : unread) {
+    const pat::HeldRecord record = pat::record_at(wallet.step(), name).value();
+    LongRecords fetched;
+    if (is_long_fhir(record) && !record.erased && !fetch_long_record(wallet, record, fetched)) {
+      has_label = true;
+      continue;
+    }
+    const roles::WriteSet step = wallet.step();
+    found[record.htxm()] = reads_as_fhir(step, record) && clinical::is_sensitive_record(held_text(step, fetched, record.htxm()));
+    has_label = has_label || found[record.htxm()];
+  }
+  roles::WriteSet step = wallet.step();
+  for (const auto& [htxm, is_labelled] : found) step.put(record_labels, htxm, is_labelled);
+  std::ignore = wallet.commit(step);  // Otherwise the records are read again.
+  return has_label;
 }
 
 std::optional<std::string> fetch_reading(Wallet& wallet, const pat::HeldRecord& record, std::string stored) {

@@ -25,6 +25,9 @@ void keep_reading(roles::WriteSet& step, const TransactionHash& htxm, std::strin
 // keywords can tell only that it has an allergy.
 [[nodiscard]] clinical::Topics record_topics(const roles::WriteSet& step, const roles::patient::HeldRecord& record);
 
+// Says whether any record has a sensitive label. It reads each record only once, and counts a long one that it cannot fetch as labelled.
+[[nodiscard]] bool may_have_labelled_record(Wallet& wallet);
+
 // Returns the current reading of a record's stored text. Nothing: its hospital cannot give one at present.
 [[nodiscard]] std::optional<std::string> fetch_reading(Wallet& wallet, const roles::patient::HeldRecord& record, std::string stored);
 // Does that for the records in the wallet, for about two seconds. Charts and proposals warn of those that still wait.

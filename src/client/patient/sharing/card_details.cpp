@@ -1,13 +1,14 @@
 // caduceus patient emergency details, set-details: the allergies and the contact on the printed emergency card.
 #include "core/roles/patient/emergency/card_details.h"
 
-#include "client/patient/consent/chosen_summary.h"
+#include "client/patient/consent/judged_records.h"
 #include "client/patient/records/record_pages.h"
 #include "client/patient/sync/patient_sync.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/text/names.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/patient/records/earlier_logs.h"
+#include "core/roles/patient/records/patient_history.h"
 
 namespace caduceus {
 namespace {
@@ -53,9 +54,10 @@ bool lacks_records_for_card(const roles::WriteSet& step, const clinical::Chart& 
   CardDetailsOutput& output = report.output;
   const auto summary = shown_summary(wallet, is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles));
   const auto entries = allergies_in_force(summary->chart);
-  std::set<std::size_t> sources;
-  for (const clinical::Entry* const entry : entries) sources.insert(entry->source);
-  const std::set<std::size_t> sensitive = sensitive_sources(wallet.step(), *summary, sources);
+  const std::set<TransactionHash> hidden = pat::excluded_records(wallet.step());
+  std::set<std::size_t> sensitive;
+  for (const clinical::Entry* const entry : entries) sensitive.insert(entry->source);
+  std::erase_if(sensitive, [&](std::size_t i) { return !is_sensitive_source(*summary, i, summary->json_of(wallet.step(), i), hidden); });
   const auto key_of = [](const clinical::Entry& entry) {
     const std::string code = entry.codes.empty() ? "" : entry.codes.front().code;
     return hash({as_bytes(entry.is_named ? clinical::wording_key(entry.name) : code)});

@@ -1,8 +1,10 @@
 // caduceus patient grant, extend: consent for a doctor or a care team, record by record (docs/protocol.md §6, §17).
 #include "client/patient/consent/consent_upkeep.h"
 #include "client/patient/consent/following.h"
+#include "client/patient/consent/name_upkeep.h"
 #include "client/patient/consent/pending_erasures.h"
 #include "client/patient/consent/sharing_offers.h"
+#include "client/patient/consent/stop_upkeep.h"
 #include "client/patient/records/record_pages.h"
 #include "client/patient/session/devices.h"
 #include "client/patient/sharing/patient_grants.h"
@@ -22,20 +24,28 @@ struct GivenConsent {
   std::vector<GivenGrant> grants;
   bool sent = false;
   std::vector<Message> shortfalls;  // in what the grants are less than was chosen
-  CADUCEUS_KEYS(GivenConsent, first, policy, grants, sent, shortfalls);
+  std::vector<std::string> told{};  // the hospitals that now know what to look for
+  std::vector<std::string> not_followed{};  // those that would have had to be told
+  CADUCEUS_KEYS(GivenConsent, first, policy, grants, sent, shortfalls, told, not_followed);
 };
 struct ExtendedConsent {
   std::vector<GivenGrant> grants;  // further ones, if any were needed
   bool sent = false;
   std::vector<Message> shortfalls;
-  CADUCEUS_KEYS(ExtendedConsent, grants, sent, shortfalls);
+  std::vector<std::string> told{}, not_followed{};  // as in GivenConsent
+  CADUCEUS_KEYS(ExtendedConsent, grants, sent, shortfalls, told, not_followed);
 };
+
+Option declare_telling(const Command& command, bool& tells) {
+  return command.add_flag("--tell-hospitals", tells,
+                          "Tell other hospitals what a sensitive record hides, by codes with which their staff could confirm a guess"_t);
+}
 
 struct GrantInput {
   std::string question, doctor, team, hospital, purpose;
   std::filesystem::path card;
   RecordChoice choice;
-  bool follows = false;
+  bool follows = false, tells_hospitals = false;
   std::vector<std::string> topics, hospitals;
   std::optional<std::uint64_t> days, hours, seconds;
   std::optional<std::uint32_t> uses;
@@ -60,9 +70,11 @@ struct GrantInput {
         command.add_flag("--follow", follows, "Also share later records of the topics, which can then be read before you have seen them"_t);
     declare_topics(command, topics);
     command
-        .add_option("--hospitals", hospitals, "Where to follow; by default at all your hospitals that you have not excluded or left out"_t)
-        .delimiter(',')
-        .needs(follow);
+        .add_option(
+            "--hospitals", hospitals,
+            "Where to follow, or else to look for stops, or 'none'; by default all your hospitals that you have not excluded or left out"_t)
+        .delimiter(',');
+    declare_telling(command, tells_hospitals).needs(follow);
     const auto in_hours =
         command.add_option("--hours", hours, "How many hours the access lasts; by default as long as the doctor requested"_t)
             .range(1, std::uint64_t{24} * 366);
@@ -85,6 +97,8 @@ struct GrantInput {
 struct ConsentPlan {
   ProposalScope scope{};
   pat::ConsentChoice choice{};
+  std::optional<JudgedRecords> judged{};  // none if the consent does not depend on what any record says
+  bool lacks_updates = false;  // of a chosen record
 };
 
 // A doctor's file is a public file or a licence.
@@ -122,31 +136,22 @@ Result<ConsentPlan> plan_unasked(const Wallet& wallet, const GrantInput& input, 
   return plan;
 }
 
-std::vector<ProposedRecord> whole_proposal(Wallet& wallet, const ProposalScope& scope, std::vector<Message>& troubles) {
+void judge_all_records(Wallet& wallet, ConsentPlan& plan, std::vector<Message>& troubles) {
   LongRecords long_records = fetch_long_records(wallet, troubles);
-  return proposal_for(wallet.step(), scope, std::move(long_records), wallet.language(), wall_clock());
+  plan.judged.emplace(wallet.step(), std::move(long_records), wallet.language(), wall_clock());
 }
 
 // Says what following will not bring, because of what the patient left out.
-void warn_of_limits(const Wallet& wallet, const std::vector<ProposedRecord>& offered, const pat::ConsentChoice& choice,
-                    std::vector<Message>& troubles) {
-  std::set<std::string> chosen, withheld, hidden, told;
-  for (const pat::RecordName& one : choice.chosen) chosen.insert(to_string(one));
-  for (const pat::RecordName& one : choice.withheld) withheld.insert(to_string(one));
-  for (const ProposedRecord& row : offered) {
-    if (chosen.contains(row.record)) told.insert(row.problems.begin(), row.problems.end());
-    if (withheld.contains(row.record)) hidden.insert(row.problems.begin(), row.problems.end());
-  }
-  for (const std::string& problem : told) hidden.erase(problem);
-  const std::string problems = one_line(clinical::Formatter(wallet.language()).list(clinical::Texts(hidden.begin(), hidden.end())));
+void warn_of_limits(const Wallet& wallet, const ConsentPlan& plan, std::vector<Message>& troubles) {
+  const clinical::Texts hidden = plan.judged->hidden_conditions(plan.choice);
   if (!hidden.empty())
     troubles.push_back(Failure(
-        "You left out these conditions, so a new record that names one may wait for your decision, even an allergy or a stop: {0}."_t,
-        {problems}));
+        "You left out these conditions, so a new record that names one may wait for your decision, unless it has a new allergy: {0}."_t,
+        {one_line(clinical::Formatter(wallet.language()).list(hidden))}));
   for (const Identity& hospital : pat::visited(wallet.step())) {
-    if (!choice.followed.contains(hospital))
+    if (!plan.choice.followed.contains(hospital))
       troubles.push_back(
-          Message("New records at {1} do not reach {0}."_t, {doctor_in_words(wallet, choice.reader), wallet.display_name(hospital)}));
+          Message("New records at {1} do not reach {0}."_t, {doctor_in_words(wallet, plan.choice.reader), wallet.display_name(hospital)}));
   }
 }
 
@@ -159,7 +164,7 @@ void warn_of_pending_erasures(Wallet& wallet, const pat::RecordNames& chosen, st
   }
 }
 
-Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input, std::vector<Message>& troubles) {
+Result<ConsentPlan> decide_grant(Wallet& wallet, const GrantInput& input, std::vector<Message>& troubles) {
   // Nobody has seen a proposal yet, so this one may have the newest records.
   const bool is_unseen = input.question.empty() && input.choice.records.empty() && input.choice.seen.empty();
   const bool has_topics = input.follows || !input.team.empty() || !input.topics.empty();
@@ -172,32 +177,58 @@ Result<pat::ConsentChoice> decide_grant(Wallet& wallet, const GrantInput& input,
   const bool keeps_proposal = topics != 0 && (input.topics.empty() || !input.choice.records.empty());
   const bool proposes_named_topics = !input.topics.empty() && input.choice.records.empty();
   if (has_topics && !keeps_proposal) topics = proposes_named_topics ? followed : clinical::topics_to_propose(followed);
-  const auto offered = plan.scope.hospital && topics == 0 ? std::vector<ProposedRecord>() : whole_proposal(wallet, plan.scope, troubles);
+  const bool has_proposal = !plan.scope.hospital || topics != 0;
+  if (has_proposal || pat::visited(wallet.step()).size() > 1) judge_all_records(wallet, plan, troubles);
+  const auto offered = has_proposal ? proposal_for(wallet.step(), *plan.judged, plan.scope) : std::vector<ProposedRecord>();
   TRY_VOID(choose_records(wallet, plan.scope, offered, input.choice, {}, plan.choice, troubles));
+  if (plan.judged) plan.choice.withheld.merge(sensitive_elsewhere(wallet.step(), *plan.judged, plan.scope));
+  plan.lacks_updates = plan.judged && (input.choice.may_lack_updates || !has_proposal);
+  TRY_VOID(include_hospitals(wallet, input.hospitals, plan.choice));
   if (input.follows) {
     plan.choice.topics = followed;
-    TRY_VOID(follow_at(wallet, plan.scope, input.hospitals, plan.choice));
-    warn_of_limits(wallet, offered, plan.choice, troubles);
+    TRY_VOID(follow_in_scope(plan.scope, !input.hospitals.empty(), plan.choice));
+    warn_of_limits(wallet, plan, troubles);
   } else if (plan.choice.chosen.empty()) {
     return failure("no record is chosen: name some with --records"_t);
   }
   warn_of_pending_erasures(wallet, plan.choice.chosen, troubles);
   plan.choice.patient = stated_name(wallet.step());
-  return std::move(plan.choice);
+  return plan;
 }
 
-// Makes the grants of a new consent, or adds to an `earlier` one.
+// Makes the grants of a new consent, or adds to an `earlier` one. A hospital that did not confirm its list is offered again later.
 Checked<std::vector<pat::GrantView>> make_consent(Wallet& wallet, roles::WriteSet& step, const pat::ConsentChoice& choice,
-                                                  std::span<const pat::GrantView> earlier) {
-  if (!earlier.empty()) {
-    for (const Identity& hospital : choice.followed) note_following_wish(step, earlier.front().held, hospital, true);
-    return pat::extend_consent(step, wallet.self(), earlier, choice, wall_clock(), wallet.rng());
+                                                  const ConcernedHospitals& concerned, std::span<const pat::GrantView> earlier) {
+  TRY(auto made, earlier.empty() ? pat::give_consent(step, wallet.self(), choice, wall_clock(), wallet.rng())
+                                 : pat::extend_consent(step, wallet.self(), earlier, choice, wall_clock(), wallet.rng()));
+  const std::vector<pat::GrantView> given = concerned.told.empty() ? made : pat::open_grants_by_reader(step, wall_clock())[choice.reader];
+  for (const Identity& hospital : concerned.told) pat::note_answer(step, given, hospital, true);
+  const pat::HeldGrant& first = earlier.empty() ? made.front().held : earlier.front().held;
+  for (const Identity& hospital : pat::visited(step)) {
+    const bool is_wanted = choice.followed.contains(hospital) || concerned.unconfirmed.contains(hospital);
+    if (is_wanted || concerned.untold.contains(hospital) || (earlier.empty() && !choice.followed.empty()))
+      note_following_wish(step, first, hospital, is_wanted);
   }
-  TRY(auto made, pat::give_consent(step, wallet.self(), choice, wall_clock(), wallet.rng()));
-  if (choice.followed.empty()) return made;
-  for (const Identity& hospital : pat::visited(step))
-    note_following_wish(step, made.front().held, hospital, choice.followed.contains(hospital));
   return made;
+}
+
+void report_concerned(const Wallet& wallet, const ConcernedHospitals& concerned, ExtendedConsent& output) {
+  for (const Identity& one : concerned.told) output.told.push_back(short_name(one));
+  for (const Identity& one : concerned.untold) output.not_followed.push_back(short_name(one));
+  for (const Identity& one : concerned.unconfirmed) output.not_followed.push_back(short_name(one));
+  if (!concerned.untold.empty())
+    output.shortfalls.push_back(Message(
+        "New records at {0} are not shared, not even allergies, because they could name something that you keep private. To share them, use --tell-hospitals."_t,
+        {hospitals_in_words(wallet, concerned.untold)}));
+  if (!concerned.unconfirmed.empty())
+    output.shortfalls.push_back(
+        Message("{0} could not be told what to look for, so new records from there are not shared. Try again later."_t,
+                {hospitals_in_words(wallet, concerned.unconfirmed)}));
+}
+
+void say_told(const Wallet& wallet, const std::set<Identity>& told, Report& report) {
+  if (!told.empty())
+    report.say(wallet.say("{0} will hold back new records that name what you keep private."_t, {hospitals_in_words(wallet, told)}));
 }
 
 // Says what the reader learns beyond the chosen records.
@@ -210,29 +241,36 @@ void say_consequences(const Wallet& wallet, std::span<const pat::GrantView> made
   }
   if (followed != 0)
     report.say(wallet.say(
-        "A new record that is not labelled sensitive can be read before you have seen it, and may name something that you left out, even at the same hospital. Each hospital can check only its own records."_t));
+        "A new record that is not labelled sensitive can be read before you have seen it, and may name something that you left out in other words or at another hospital."_t));
   if ((followed & bit_of(clinical::Topic::documents)) != 0)
     report.say(wallet.say("New letters and reports are shared, too. A PDF or picture cannot be checked for what you left out."_t));
   if (marks_changes)
     report.say(wallet.say("If a shared entry changes later, the reader can be told that it may be outdated, but not how it changed."_t));
 }
 
-Result<ExtendedConsent> make_and_send(Wallet& wallet, const pat::ConsentChoice& choice, std::span<const pat::GrantView> earlier,
+Result<ExtendedConsent> make_and_send(Wallet& wallet, ConsentPlan& plan, bool tells_hospitals, std::span<const pat::GrantView> earlier,
                                       Report& report) {
-  ExtendedConsent output{{}, false, shortfalls_of(wallet, choice)};
+  pat::ConsentChoice& choice = plan.choice;
+  const ConcernedHospitals concerned =
+      choice.followed.empty() ? ConcernedHospitals{} : prepare_hospitals(wallet, *plan.judged, tells_hospitals, choice);
+  ExtendedConsent output;
+  report_concerned(wallet, concerned, output);
+  if (earlier.empty() && choice.chosen.empty() && choice.followed.empty()) return failure(joined_messages(output.shortfalls, " "));
+  std::ranges::move(shortfalls_of(wallet, choice), std::back_inserter(output.shortfalls));
   roles::WriteSet step = wallet.step();
-  const auto made = make_consent(wallet, step, choice, earlier);
+  const auto made = make_consent(wallet, step, choice, concerned, earlier);
   if (!made) return failure("the grant was not made"_t, made.error());
   if (const auto until = own_representation(step).until; until && *until < choice.expires)
     output.shortfalls.push_back(Message("Sharing will end earlier, on {0}, when you stop acting for this patient."_t, {to_text(*until)}));
   for (const pat::GrantView& one : *made) {
-    if (!pat::standing_at(step, one.hospital()).standing.suspends_grants()) continue;
+    if (one.is_without_records() || !pat::standing_at(step, one.hospital()).standing.suspends_grants()) continue;
     output.shortfalls.push_back(
         Failure("Sharing is paused at {0}, so the doctor cannot read your records there."_t, {wallet.display_name(one.hospital())}));
   }
   const auto numbers = number_grants(step);
   TRY_VOID(wallet.commit(step));
 
+  if (plan.lacks_updates) mark_outdated_entries(wallet, report.troubles);
   const std::size_t earlier_troubles = report.troubles.size();
   std::set<Identity> hospitals;
   for (const pat::RecordName& one : choice.chosen) hospitals.insert(one.hospital);
@@ -245,6 +283,7 @@ Result<ExtendedConsent> make_and_send(Wallet& wallet, const pat::ConsentChoice& 
   report.troubles.insert(report.troubles.end(), output.shortfalls.begin(), output.shortfalls.end());
   for (const pat::GrantView& one : *made)
     report.say(output.grants.emplace_back(given_grant(wallet, one, numbers.at(one.held.policy.id))).sentence);
+  say_told(wallet, concerned.told, report);
   say_consequences(wallet, *made, report);
   if (!output.sent) report.say(wallet.say("the doctor gets it with the next sync"_t));
   return output;
@@ -261,13 +300,15 @@ Result<Reported<GivenConsent>> run_grant(Wallet& wallet, const GrantInput& input
   TRY_VOID(check_may_grant(wallet));
   const RecordsClient::Sparing sparing(wallet.hospitals());
   Reported<GivenConsent> report;
-  TRY(const pat::ConsentChoice choice, decide_grant(wallet, input, report.troubles));
+  TRY(ConsentPlan plan, decide_grant(wallet, input, report.troubles));
+  const pat::ConsentChoice& choice = plan.choice;
   if (!input.is_sure && input.team.empty() && is_dismissed(wallet, choice.reader, report.troubles).value_or(false))
     return failure("{0} no longer works at {1}. If you still want to grant this, add --yes"_t,
                    {short_name(choice.reader), employer_of(wallet.step(), choice.reader)});
-  TRY(const ExtendedConsent made, make_and_send(wallet, choice, {}, report));
+  TRY(const ExtendedConsent made, make_and_send(wallet, plan, input.tells_hospitals, {}, report));
   TRY(const pat::HeldGrant first, GrantNumber{made.grants.front().grant}.find(wallet, "the grant was not made"_t));
-  report.output = {made.grants.front(), to_hex(policy_hash(first.policy)), made.grants, made.sent, made.shortfalls};
+  report.output = {made.grants.front(), to_hex(policy_hash(first.policy)), made.grants, made.sent, made.shortfalls, made.told,
+                   made.not_followed};
   report.say(wallet.say("to revoke it: caduceus patient revoke {0}"_t, {std::to_string(report.output.first.number)}));
   return report;
 }
@@ -276,21 +317,26 @@ struct ExtendInput {
   GrantNumber grant;
   RecordChoice choice;
   std::vector<std::string> hospitals;
+  bool tells_hospitals = false;
 
   void declare(const Command& command) {
     grant.declare(command);
     choice.declare(command);
     command.add_option("--hospitals", hospitals, "Follow at these hospitals, too"_t).delimiter(',');
+    declare_telling(command, tells_hospitals);
   }
 };
 
 // Only the records of the hospitals that are added are proposed. Those that the consent has there are chosen again.
-Result<void> decide_extension(Wallet& wallet, const ExtendInput& input, std::span<const pat::GrantView> consent, pat::ConsentChoice& choice,
+Result<void> decide_extension(Wallet& wallet, const ExtendInput& input, std::span<const pat::GrantView> consent, ConsentPlan& plan,
                               std::vector<Message>& troubles) {
+  pat::ConsentChoice& choice = plan.choice;
   if (!input.hospitals.empty() && choice.topics == 0) return failure("this grant does not follow: give a new one with --follow"_t);
   TRY(choice.followed, linked_hospitals(wallet, input.hospitals));
   const ProposalScope scope{choice.reader, {}, {clinical::topics_to_propose(choice.topics)}};
-  std::vector<ProposedRecord> offered = whole_proposal(wallet, scope, troubles);
+  judge_all_records(wallet, plan, troubles);
+  plan.lacks_updates = input.choice.may_lack_updates;
+  std::vector<ProposedRecord> offered = proposal_for(wallet.step(), *plan.judged, scope);
   const std::set<std::string> shared = covered_names(pat::shared_records(wallet.step(), consent));
   RecordChoice records = input.choice;
   for (ProposedRecord& row : offered) {
@@ -306,6 +352,26 @@ Result<void> decide_extension(Wallet& wallet, const ExtendInput& input, std::spa
   return {};
 }
 
+// Ends the pause at each hospital where the reader's grants follow.
+Result<void> tell_paused_hospitals(Wallet& wallet, const Identity& reader, Reported<ExtendedConsent>& report) {
+  roles::WriteSet step = wallet.step();
+  const std::vector<pat::GrantView> given = pat::open_grants_by_reader(step, wall_clock())[reader];
+  std::set<Identity> hospitals;
+  for (const pat::GrantView& one : given) {
+    if (one.topics() != 0 && pat::is_paused(step, reader, one.hospital())) hospitals.insert(one.hospital());
+  }
+  if (hospitals.empty()) return failure("No hospital of this consent waits to be told what to look for."_t);
+  for (const Identity& hospital : hospitals) pat::note_answer(step, given, hospital, true);
+  TRY_VOID(wallet.commit(step));
+  look_after_name_lists(wallet, report.troubles);
+  share_changes(wallet);
+  report.output.sent = std::erase_if(hospitals, [&](const Identity& one) { return !has_name_list(wallet.step(), {reader, one}); }) == 0;
+  for (const Identity& one : hospitals) report.output.told.push_back(short_name(one));
+  say_told(wallet, hospitals, report);
+  check_coverage(wallet, report.troubles);
+  return {};
+}
+
 Result<Reported<ExtendedConsent>> run_extend(Wallet& wallet, const ExtendInput& input) {
   TRY_VOID(check_may_grant(wallet));
   const RecordsClient::Sparing sparing(wallet.hospitals());
@@ -318,9 +384,15 @@ Result<Reported<ExtendedConsent>> run_extend(Wallet& wallet, const ExtendInput& 
     return choice.error() == Reject::right_unknown
                ? failure("This device does not know yet what the grant covers; it may include later records."_t)
                : failure("the grant was not made"_t, choice.error());
-  TRY_VOID(decide_extension(wallet, input, consent, *choice, report.troubles));
-  TRY(report.output, make_and_send(wallet, *choice, consent, report));
-  if (!report.output.sent) return report;
+  if (input.tells_hospitals && input.hospitals.empty()) {
+    TRY_VOID(tell_paused_hospitals(wallet, choice->reader, report));
+    if ((input.choice.records + input.choice.add).empty()) return report;
+  }
+  ConsentPlan plan{{}, *choice};
+  TRY_VOID(decide_extension(wallet, input, consent, plan, report.troubles));
+  TRY(report.output, make_and_send(wallet, plan, input.tells_hospitals, consent, report));
+  look_after_name_lists(wallet, report.troubles);
+  if (!report.output.sent || (plan.choice.chosen.empty() && plan.choice.followed.empty())) return report;
   check_coverage(wallet, report.troubles);
   if (report.output.grants.empty()) report.say(wallet.say("This is now shared with {0}."_t, {doctor_in_words(wallet, choice->reader)}));
   return report;

@@ -50,6 +50,9 @@ std::string grant_sentence(const Wallet& wallet, const pat::GrantView& grant) {
   const Policy& policy = grant.held.policy;
   const std::string reader = doctor_in_words(wallet, grant.reader()), hospital = wallet.display_name(policy.hospital);
   const std::string until = to_text(policy.expires), purpose = one_line(policy.purpose.value);
+  if (grant.is_without_records())
+    return wallet.say("Nothing of {1} is shared with {0}. A stop there only marks a shared entry as possibly outdated."_t,
+                      {reader, hospital});
   std::string what = wallet.say("{0} in all"_t, {std::to_string(grant.chosen().size())});
   if (grant.lacks_terms()) what = wallet.say("This device does not know yet what the grant covers; it may include later records."_t);
   if (grant.topics() != 0) {
@@ -72,7 +75,8 @@ std::string grant_sentence(const Wallet& wallet, const pat::GrantView& grant) {
 
 std::string grant_state_in_words(const Wallet& wallet, const pat::GrantView& grant, const PatientGrantRow& row, Time now) {
   if (row.lapsed) return wallet.say("ended"_t);
-  if (!grant.is_open(now) || grant.spends_uses()) return standing_in_words(wallet.language(), grant.held, row.used, now);
+  if (!grant.is_open(now) || (grant.spends_uses() && !grant.is_without_records()))
+    return standing_in_words(wallet.language(), grant.held, row.used, now);
   return wallet.say(row.undelivered ? "not delivered yet"_t : "in force"_t);
 }
 
@@ -230,6 +234,12 @@ std::string doctor_in_words(const Wallet& wallet, const Identity& doctor) {
   if (doctor.role == Role::hospital) return wallet.say("the care team of {0}"_t, {wallet.display_name(doctor)});
   const auto party = wallet.step().get(pat::correspondents, doctor);
   return party ? wallet.say("{0} of {1}"_t, {wallet.display_name(doctor), wallet.display_name(party->relay)}) : wallet.display_name(doctor);
+}
+
+std::string hospitals_in_words(const Wallet& wallet, const std::set<Identity>& hospitals) {
+  clinical::Texts names;
+  for (const Identity& one : hospitals) names.push_back(wallet.display_name(one));
+  return clinical::Formatter(wallet.language()).list(names);
 }
 
 std::string times_in_words(Language language, std::size_t times) {

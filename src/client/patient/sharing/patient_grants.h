@@ -90,6 +90,7 @@ struct GivenGrant {
 [[nodiscard]] std::string doctor_in_words(Language language, const roles::WriteSet& step, const Identity& doctor);
 // Does the same with the names that people use. A hospital stands for its care team.
 [[nodiscard]] std::string doctor_in_words(const Wallet& wallet, const Identity& doctor);
+[[nodiscard]] std::string hospitals_in_words(const Wallet& wallet, const std::set<Identity>& hospitals);
 // Returns "once", or "3 times".
 [[nodiscard]] std::string times_in_words(Language language, std::size_t times);
 // Returns "1.1 MRI of the knee; 1.2 blood count": records of one hospital, with their titles on one line.

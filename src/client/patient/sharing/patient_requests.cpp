@@ -205,7 +205,7 @@ Result<Reported<DeniedRequest>> deny(Wallet& wallet, const DenyInput& input) {
 struct ProposalInput : ListInput {
   std::string question;
   bool is_all = false;
-  std::string reader;
+  std::string reader, records;
   std::vector<std::string> topics;
 
   void declare(const Command& command) {
@@ -215,6 +215,7 @@ struct ProposalInput : ListInput {
     const Option all = command.add_flag("--all", is_all, "Without a request: show what each of your records contains"_t).excludes(asked);
     command.add_option("--reader", reader, "Leave out what you have kept from this doctor, or this hospital's care team"_t).needs(all);
     declare_topics(command, topics);
+    command.add_option("--records", records, "Name the hospitals that could repeat a secret if you share these records instead"_t);
   }
 };
 struct RecordProposal {
@@ -249,6 +250,19 @@ void mark_pending_erasures(Wallet& wallet, std::vector<ProposedRecord>& records)
   }
 }
 
+// Returns the choice of the named records, or else of the proposed ones.
+Result<pat::ConsentChoice> supposed_choice(const Wallet& wallet, const ProposalScope& scope, const std::vector<ProposedRecord>& offered,
+                                           const std::string& records) {
+  pat::ConsentChoice choice{scope.reader.value_or(wallet.self().identity())};
+  std::vector<std::string> proposed;
+  for (const ProposedRecord& one : offered) {
+    if (one.proposed) proposed.push_back(one.record);
+  }
+  TRY(choice.chosen, records_named(wallet, scope.hospital, records.empty() ? clinical::joined(proposed, ",") : records));
+  note_verdicts(offered, choice);
+  return choice;
+}
+
 Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& input) {
   if (input.question.empty() && !input.is_all) return failure("which request? Give its number: caduceus patient requests shows them"_t);
   Reported<RecordProposal> report;
@@ -257,10 +271,15 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
   TRY(const ProposalScope scope, scope_asked_for(wallet, input));
   LongRecords long_records = input.is_offline ? LongRecords() : fetch_long_records(wallet, report.troubles);
   report.output.seen = seen_text(wallet.step());
-  report.output.records = proposal_for(wallet.step(), scope, std::move(long_records), wallet.language(), wall_clock());
+  const JudgedRecords judged(wallet.step(), std::move(long_records), wallet.language(), wall_clock());
+  report.output.records = proposal_for(wallet.step(), judged, scope);
   report.output.may_be_hidden = input.is_offline && !hospitals_with_orders(wallet.step(), wall_clock()).empty();
   if (!input.is_offline) mark_pending_erasures(wallet, report.output.records);
-  report.output.following = following_options(wallet, scope, report.output.records);
+  pat::ConsentChoice choice;
+  if (!judged.sensitive().empty()) {
+    TRY(choice, supposed_choice(wallet, scope, report.output.records, input.records));
+  }
+  report.output.following = following_options(wallet.step(), judged, scope, report.output.records, choice);
   for (const ProposedRecord& one : report.output.records) {
     report.say((one.proposed ? "[x] " : "[ ] ") + one.record + "  " + one.date + "  " + one.title);
     for (const std::string& line : {one.contents, one.note}) {
@@ -268,6 +287,10 @@ Result<Reported<RecordProposal>> proposal(Wallet& wallet, const ProposalInput& i
     }
   }
   for (const std::string& warning : report.output.following.warnings) report.say(warning);
+  if (const auto& concerned = report.output.following.concerned; scope.reader && !concerned.empty())
+    report.say(wallet.say(
+        "New records at {0} could name something that you keep private. With --follow, they are shared only if you also add --tell-hospitals."_t,
+        {clinical::joined(concerned, ", ")}));
   if (const std::string caution = unloaded_warning(wallet.step(), wallet.language()); !caution.empty()) report.say(caution);
   if (!input.is_all)
     report.say(wallet.say("share the records marked [x]: caduceus patient grant {0}; change the choice with --add or --without"_t,

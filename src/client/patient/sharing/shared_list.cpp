@@ -7,6 +7,7 @@
 #include "client/patient/sharing/patient_grants.h"
 #include "client/patient/sync/patient_sync.h"
 #include "core/base/shown_text.h"
+#include "core/roles/patient/consent/name_lists.h"
 #include "core/roles/patient/consent/sharing_choices.h"
 
 namespace caduceus {
@@ -44,7 +45,8 @@ struct SharedRecordList {
   CADUCEUS_KEYS(SharedRecordList, reader, records, unchecked, unsent, as_of);
 };
 
-Wording shared_phrase(const pat::SharedRecord& one) {
+Wording shared_phrase(const pat::SharedRecord& one, bool is_paused) {
+  if (is_paused && one.reason == roles::HeldBackReason::history) return "Held back: this hospital's records wait for your decision"_t;
   constexpr std::array states{"Chosen by you"_t, "Added automatically"_t, "Held back: you left it out before"_t,
                               "Still shared: the hospital has not confirmed that you took it back"_t, "Taken back"_t};
   constexpr std::array reasons{"Held back: labelled sensitive"_t,
@@ -129,7 +131,7 @@ Result<Reported<SharedRecordList>> list_shared(Wallet& wallet, const SharedListI
     const auto record = pat::record_at(step, name);
     SharedRecordRow row{to_string(name), record ? record->notice.title.value : "", one.state};
     if (one.reason) row.reason = *one.reason;
-    row.why = wallet.say(shared_phrase(one));
+    row.why = wallet.say(shared_phrase(one, pat::is_paused(step, consent.front().reader(), name.hospital)));
     row.others = others_in_words(wallet, others.of(name));
     if (reads.contains(name)) row.read = reads.at(name);
     if (!row.read && read_before.contains(name)) row.why = wallet.say("{0}; only an earlier version was read"_t, {row.why});

@@ -2,6 +2,7 @@
 #include "client/patient/sync/patient_sync.h"
 
 #include "client/patient/consent/consent_upkeep.h"
+#include "client/patient/consent/name_upkeep.h"
 #include "client/patient/consent/patient_links.h"
 #include "client/patient/emergency/doctor_bars.h"
 #include "client/patient/emergency/emergency_choices.h"
@@ -241,6 +242,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   send_revocations(wallet, synced.troubles);
   if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);
   renew_readings(wallet, synced);
+  look_after_name_lists(wallet, synced.troubles);
   synced.link_changes = look_after_links(wallet, synced.troubles);
   // A former representative gets no mail, and may still have a lost card to cancel.
   if (!mail_read && own_representation(wallet.step()).has_ended(wall_clock())) TRY_VOID(tell_choices(wallet));

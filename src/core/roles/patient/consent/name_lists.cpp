@@ -40,6 +40,10 @@ Checked<std::map<NameTag, ListedName>> names_to_list(const WriteSet& step, const
 
 }  // namespace
 
+bool is_paused(const WriteSet& step, const Identity& reader, const Identity& hospital) {
+  return step.get(name_lists, NameListKey{reader, hospital}).value_or(NameList{}).is_paused;
+}
+
 void tell_for_emergencies(WriteSet& step, bool is_wanted) {
   if (is_wanted != tells_for_emergencies(step)) step.put(hospital_answers, PolicyId{}, is_wanted);
 }

@@ -36,6 +36,7 @@ struct NameList {
   friend bool operator==(const NameList&, const NameList&) = default;
 };
 inline constexpr Table<NameListKey, NameList> name_lists{patient_table::name_lists};
+[[nodiscard]] bool is_paused(const WriteSet& step, const Identity& reader, const Identity& hospital);
 
 // Says, for a grant that follows, whether the patient lets its hospital be told. The id of zeros stands for emergencies.
 inline constexpr Table<PolicyId, bool> hospital_answers{patient_table::hospital_answers};

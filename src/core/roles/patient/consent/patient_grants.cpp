@@ -68,6 +68,9 @@ std::vector<HeldGrant> grants_of(const WriteSet& step, Time since) {
 
 std::optional<HeldGrant> grant_for(const WriteSet& step, const QuestionId& question) {
   auto all = grants_of(step);
+  const auto asked = step.get(questions, question);
+  if (asked && !asked->scoped.value)
+    std::erase_if(all, [&](const HeldGrant& one) { return one.policy.hospital != asked->question.hospital; });
   const auto found = std::ranges::find(all, question, &HeldGrant::question);
   if (found == all.end() || question == QuestionId{}) return std::nullopt;
   return std::move(*found);

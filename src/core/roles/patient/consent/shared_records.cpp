@@ -84,6 +84,17 @@ SharedRecords shared_records(const WriteSet& step, std::span<const GrantView> al
   return shared;
 }
 
+RecordNames chosen_for_safety(const WriteSet& step, std::span<const GrantView> all) {
+  RecordNames found;
+  for (const GrantView& grant : all) {
+    const Withheld withheld = withheld_by(step, grant).value_or(Withheld{});
+    for (const WithheldRecord& one : withheld.records.items) {
+      if (grant.terms->is_chosen(one.place)) found.insert({grant.hospital(), one.place});
+    }
+  }
+  return found;
+}
+
 OtherReaders::OtherReaders(const WriteSet& step, const Identity& reader, Time now) : step_(step) {
   for (const auto& [other, given] : open_grants_by_reader(step, now)) {
     if (other == reader) continue;

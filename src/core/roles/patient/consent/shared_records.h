@@ -34,6 +34,9 @@ using SharedRecords = std::map<RecordName, SharedRecord>;
 // REQUIRES: the grants have one reader.
 [[nodiscard]] SharedRecords shared_records(const WriteSet& step, std::span<const GrantView> all);
 
+// Returns the chosen records that the terms also name as withheld. The reader has them for safety, and they open no hidden name.
+[[nodiscard]] RecordNames chosen_for_safety(const WriteSet& step, std::span<const GrantView> all);
+
 // Says who has some version of a record under an open grant, apart from one reader.
 class OtherReaders {
  public:
