@@ -90,9 +90,22 @@ async function careGoesOnWithTheAppClosed() {
   await look('chart', familyDoctor);
 }
 
-async function decidesAboutSingleRecords() {
+async function keepsASecretAtTheOtherHospital() {
   app = await Tab.open(net, phone, wrong);
   await app.unlock();
+  await app.follow(/Keep it private at your other hospitals.*Care team/);
+  await app.sees('their staff could confirm a guess');
+  await look('paused');
+  await app.press('Share no new records from these hospitals');
+  await app.heading('Shared with').waitFor();
+  await app.to('Home');
+  await app.follow(/Keep it private at your other hospitals.*Okafor/);
+  await app.press('Tell these hospitals what to look for');
+  await app.heading('Shared with').waitFor();
+  await app.to('Home');
+}
+
+async function decidesAboutSingleRecords() {
   await app.link(/Share more with Care team.*held back 1 new record/).waitFor();
   await look('home');
   await app.follow(/Okafor.*held back 1 new record/);
@@ -123,6 +136,9 @@ async function followsAtANewHospital() {
   await app.press('Do not share');
   await app.follow(/Okafor.*are not shared automatically yet/);
   await app.press(/^Share$/);
+  await app.sees('Share no new records from these hospitals');
+  await look('other-hospitals');
+  await app.press('Tell these hospitals what to look for');
   await app.heading('Shared with').waitFor();
   await as('dr-garcia', 'allergy', '--substance', 'Latex');
   await line('allergies', 'Latex').waitFor();
@@ -147,6 +163,7 @@ await runAndReset(net, async () => {
     keepsTheDoctorUpToDate,
     sharesWithAWard,
     careGoesOnWithTheAppClosed,
+    keepsASecretAtTheOtherHospital,
     decidesAboutSingleRecords,
     followsAtANewHospital,
     seesEveryReaderAndStops,

@@ -34,10 +34,14 @@ const keyOf = ([first]: Answer) => first!.consent;
 const readerOf = ([first]: Answer) => `${first!.doctor} ${first!.team}`;
 const isOpen = (answer: Answer) => answer.some((grant) => isRevocable(grant) || grant.state === "being_revoked");
 
+// Such a grant only lets a stop at its hospital mark the entries of other hospitals.
+const isWithoutRecords = (grant: GivenGrant) => grant.terms_known && grant.records.length + grant.follows.length === 0;
+const hospitalsOf = (grants: readonly GivenGrant[]) => formatList([...new Set(grants.map((grant) => hospitalName(grant.hospital)))].sort());
+
 function factsOf(grants: readonly GivenGrant[]) {
   return {
     doctor: readerName(grants[0]!),
-    hospital: formatList([...new Set(grants.map((grant) => hospitalName(grant.hospital)))].sort()),
+    hospital: hospitalsOf(grants.filter((grant) => !isWithoutRecords(grant))),
     n: grants.reduce((sum, grant) => sum + grant.records.length, 0),
   };
 }
@@ -56,7 +60,7 @@ export function SharingPage() {
   const { report, again, error } = useReport("grants", { offline: true });
   const [stopped, setStopped] = useState<readonly PatientGrantRow[]>();
   const [troubles, setTroubles] = useState<string[]>([]);
-  const answers = answersOf(report?.grants ?? []).reverse();
+  const answers = answersOf(report?.grants.filter((one) => !isWithoutRecords(one) || (isRevocable(one) && !one.lapsed)) ?? []).reverse();
   const open = answers.filter(isOpen);
   const over = answers.filter((answer) => !isOpen(answer));
   const readers = [...new Set(open.map(readerOf))];
@@ -200,11 +204,14 @@ function CoveredRecords({ grant }: { grant: string }) {
 
 function GrantWords({ of: grants }: { of: readonly GivenGrant[] }) {
   const { expires, purpose } = grants[0]!;
+  const withRecords = new Set(grants.filter((grant) => !isWithoutRecords(grant)).map((grant) => grant.hospital));
+  const onlyStops = grants.filter((grant) => !withRecords.has(grant.hospital));
   return (
     <>
       <p>{tellConsent("shared", { n: factsOf(grants).n, time: formatTime(expires) })}</p>
       <p>{tell("for_purpose", { purpose })}</p>
       <Followed of={grants} />
+      {onlyStops.length > 0 && <p class="hint">{sayFollowing("only_stops", { hospitals: hospitalsOf(onlyStops) })}</p>}
       <Details summary={say("which_records")}>
         <CoveredRecords grant={grants[0]!.grant} />
       </Details>

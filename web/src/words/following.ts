@@ -42,6 +42,10 @@ export const { say, tell, table } = wordsOf({
   only_new: ["Share only new records", "仅共享今后的新病历"],
   follows: ["New records from {hospitals} are added: {topics}.", "{hospitals}的以下新病历会自动加入：{topics}。"],
   does_not_follow: ["New records are not added.", "新病历不会自动加入。"],
+  only_stops: [
+    "Nothing is shared from {hospitals}, but a stop there marks a shared entry as possibly outdated.",
+    "{hospitals}的病历不会共享，但那里如有停用记录，已共享的内容会标为“可能已过时”。",
+  ],
   may_follow: [
     "This device does not know yet which records this covers. It may include new ones.",
     "本设备尚不清楚此授权的范围，其中可能包括新病历。",

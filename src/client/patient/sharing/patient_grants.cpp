@@ -139,6 +139,11 @@ Result<Reported<RevokedConsent>> revoke(Wallet& wallet, const GrantNumber& input
   std::set<std::string> hospitals;
   for (const pat::HeldGrant& one : all) {
     report.output.grants.push_back(to_hex(one.policy.id));
+    // The patient need not wait for a hospital that shares nothing. The next sync tells it.
+    if (pat::view_of(wallet.step(), one).is_without_records()) {
+      std::ignore = send_revocation(wallet, one.policy.id, *one.revocation);
+      continue;
+    }
     hospitals.insert(wallet.display_name(one.policy.hospital));
     if (silent.contains(one.policy.hospital)) continue;
     wallet.hospitals().silent().forget(one.policy.hospital);

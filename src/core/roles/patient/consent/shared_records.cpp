@@ -42,7 +42,7 @@ std::vector<GrantView> unchecked_grants(WriteSet& step, std::span<const GrantVie
   std::vector<GrantView> unchecked;
   std::optional<NewestRecords> newest;
   for (const GrantView& grant : all) {
-    if (!is_catalogue_grant(grant.held.policy) || step.get(departures, grant.hospital())) continue;
+    if (!is_catalogue_grant(grant.held.policy) || grant.is_without_records() || step.get(departures, grant.hospital())) continue;
     if (!newest) newest = newest_records(step);
     const ReportedCoverage basis = coverage_basis(step, *newest, grant.hospital());
     const auto known = step.get(reported_coverage, grant.held.policy.id);
