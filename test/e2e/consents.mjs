@@ -23,5 +23,8 @@ export async function consent(net, doctor, patient, { topics = '', options = [],
 
 /** Fetches all records of these grants, as the doctor's web app does. */
 export async function fetchAll(net, doctor, grants) {
-  for (const { grant } of grants) await net.of(doctor, 'doctor', 'fetch', '--grant', grant, '--out', net.path(doctor, 'received', grant));
+  for (const { grant, records, follows } of grants) {
+    if (records?.length === 0 && follows?.length === 0) continue;
+    await net.of(doctor, 'doctor', 'fetch', '--grant', grant, '--out', net.path(doctor, 'received', grant));
+  }
 }
