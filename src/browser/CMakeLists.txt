@@ -117,7 +117,7 @@ wallet_unit(linked client
     consent/consent_upkeep consent/following sharing/granting records/record_readings sharing/shared_list consent/sharing_offers
     audit/staff_activity records/error_reports chart/long_bundle chart/own_documents records/record_pages audit/continuing_access
     account/patient_status records/patient_summary sync/sync_command
-    sync/patient_sync session/unwitnessed_choices account/patient_visit
+    sync/patient_sync session/unwitnessed_choices account/patient_visit sync/hiding_upkeep emergency/hidden_repeats sharing/repeat_report
     records/record_content records/record_history restore/recovered_wallet restore/recovery account/replaced_keys session/wallet
     session/wallet_backup consent/patient_proposal sync/notification_settings
   browser/ connection family password_change folder gateways med_batches module shut_out system unicode words

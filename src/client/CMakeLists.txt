@@ -50,7 +50,8 @@ caduceus_library(patient_client
           patient/records/record_history.h patient/restore/recovery.h patient/account/replaced_keys.h patient/session/wallet.h
           patient/session/wallet_backup.h patient/session/wallet_migrations.h patient/emergency/emergency_choices.h
           patient/emergency/emergency_setup.h patient/emergency/index_order.h
-          patient/emergency/slot_holders.h patient/emergency/doctor_bars.h
+          patient/emergency/slot_holders.h patient/emergency/doctor_bars.h patient/emergency/hidden_repeats.h
+          patient/sync/hiding_upkeep.h patient/sharing/repeat_report.h
   SOURCES patient/records/access_logs.cpp patient/audit/access_report.cpp patient/audit/continuing_access.cpp
           patient/emergency/emergency_index.cpp patient/records/own_records.cpp patient/emergency/patient_biometrics.cpp
           patient/records/error_reports.cpp patient/chart/own_documents.cpp patient/chart/export_archive.cpp patient/chart/export_archive.h
@@ -75,7 +76,8 @@ caduceus_library(patient_client
           patient/account/replaced_keys.cpp patient/session/wallet.cpp patient/session/wallet_backup.cpp
           patient/sharing/patient_exclusions.cpp patient/records/record_history.cpp patient/emergency/emergency_choices.cpp
           patient/emergency/emergency_setup.cpp patient/emergency/index_order.cpp
-          patient/emergency/slot_holders.cpp
+          patient/emergency/slot_holders.cpp patient/emergency/hidden_repeats.cpp patient/sync/hiding_upkeep.cpp
+          patient/sharing/repeat_report.cpp
   USES operation scan_client directory_client patient_roles fhir formats nlohmann_json::nlohmann_json)
 
 caduceus_library(doctor_client
@@ -189,6 +191,7 @@ caduceus_test(client
           patient/records/own_records_test.cpp patient/sharing/patient_grants_test.cpp patient/consent/sharing_offers_test.cpp
           patient/consent/name_upkeep_test.cpp
           patient/chart/own_documents_test.cpp directory/privacy_text_test.cpp patient/emergency/index_order_test.cpp
+          patient/emergency/hidden_repeats_test.cpp
           patient/records/patient_summary_test.cpp patient/session/wallet_backup_test.cpp patient/session/wallet_test.cpp
           words/columns_test.cpp words/refusals_test.cpp doctor/session/record_copies_test.cpp patient/session/wallet_names_test.cpp
           doctor/chart/chart_coverage_test.cpp

@@ -1,27 +1,15 @@
 // Lets the patient hide a record or a hospital from emergency access, after a warning, and undo that.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import type { RepeatRow } from "../api_types.ts";
 import { formatList } from "../format.ts";
-import { hear } from "../live.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Card, Details, Dialog, Form, Loading, Notice, OutageNotice, Select, Troubles } from "../parts/index.ts";
+import { Button, Card, Details, Dialog, Form, Loading, Notice, OutageNotice, Select, Tick, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say, tell } from "../words/patient.ts";
-import {
-  call,
-  datedHeading,
-  type Exclusion,
-  type ExclusionTarget,
-  type HeldRecord,
-  nameOfRecord,
-  recordAddress,
-  useRecord,
-  useReport,
-} from "./operations.ts";
+import { call, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, useReport } from "./operations.ts";
+import { RecordLine, RepeatChoice, RepeatList, refresh } from "./repeats.tsx";
 import { UnwitnessedChoices } from "./unwitnessed.tsx";
-
-// The list of exclusions and the rows of records both change, so every report on the page is asked for again.
-const refresh = () => hear({ news: 0 });
 
 function IncludeButton({ target }: { target: ExclusionTarget }) {
   return <Button onPress={() => call("include", target).then(refresh)}>{say("include")}</Button>;
@@ -36,8 +24,11 @@ interface DialogInput {
 
 function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
   const { report, ...rest } = useReport("exclusions", { ...target, offline: true });
+  const [also, setAlso] = useState<readonly string[]>([]);
+  const [tells, setTells] = useState(false);
   const exclude = async () => {
-    await call("exclude", { ...target, yes: true });
+    await call("exclude", { ...target, yes: true, "tell-hospitals": tells });
+    for (const record of also) await call("exclude", { record, yes: true });
     refresh();
     onClose();
   };
@@ -57,6 +48,22 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
             <strong dir="auto">{effect}</strong>
           </p>
         ))}
+        {report?.open_records.map(({ record, title: name }) => (
+          <Tick
+            key={record}
+            label={tell("also_hide", { title: name || say("untitled_record") })}
+            isTicked={also.includes(record)}
+            onTick={(isTicked) => setAlso(isTicked ? [...also, record] : also.filter((one) => one !== record))}
+          />
+        ))}
+        {report && report.other_hospitals.length > 0 && (
+          <Tick
+            label={say("tell_hospitals")}
+            hint={tell("tell_hospitals_hint", { hospitals: formatList(report.other_hospitals.map(hospitalName)) })}
+            isTicked={tells}
+            onTick={setTells}
+          />
+        )}
         <p>{say("exclude_too_late")}</p>
         <UnwitnessedChoices />
       </Form>
@@ -108,6 +115,7 @@ export function RecordExclusion({ of: record }: { of: HeldRecord }) {
   const ofHospital = report.exclusions.find((one) => !one.record && one.hospital === record.hospital);
   const ofPredecessor = report.exclusions.find((one) => record.excluded && !one.record && one.stored_at === record.hospital);
   const exclusion = ofHospital ?? report.exclusions.find((one) => one.record === target.record) ?? ofPredecessor;
+  const repeat = report.repeats.find((one) => one.record === target.record && one.state !== "visible");
   return (
     <section class="year no-print">
       <MayBeMissed hospitals={report.still_hidden_at.filter((one) => one === record.hospital)} />
@@ -121,6 +129,10 @@ export function RecordExclusion({ of: record }: { of: HeldRecord }) {
           ) : (
             <IncludeButton target={target} />
           )}
+        </Card>
+      ) : repeat ? (
+        <Card title={say("record_is_excluded")}>
+          <RepeatChoice of={repeat} />
         </Card>
       ) : (
         <Button icon="emergency" onPress={() => setAsking(true)}>
@@ -139,18 +151,29 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
   const { report, error } = useReport("exclusions", { offline: true });
   if (!report) return <Troubles of={{ error }} />;
   const included = hospitals.filter((name) => !report.exclusions.some((one) => !one.record && one.hospital === name));
+  const causeOf = ({ cause }: RepeatRow) =>
+    report.exclusions.find((one) => one.record && one.record === cause) ??
+    report.exclusions.find((one) => !one.record && cause.startsWith(`${one.stored_at}:`));
+  const repeatsOf = (exclusion?: Exclusion) => report.repeats.filter((one) => causeOf(one) === exclusion);
   return (
     <section class="year exclusions">
       <MayBeMissed hospitals={report.still_hidden_at} />
       {report.exclusions.length > 0 && <p>{report.warning}</p>}
-      {report.exclusions.length + report.still_hidden_at.length === 0 && <p class="quiet">{say("no_exclusions")}</p>}
+      {report.exclusions.length + report.repeats.length + report.still_hidden_at.length === 0 && <p class="quiet">{say("no_exclusions")}</p>}
       <ul class="entries">
         {report.exclusions.map((one) => (
           <li key={one.record || one.hospital}>
             <ExclusionItem of={one} />
+            <RepeatList of={repeatsOf(one)} />
           </li>
         ))}
       </ul>
+      <RepeatList of={repeatsOf()} />
+      {report.tells_hospitals && (
+        <Card actions={<Button onPress={() => call("include", { "tell-no-hospitals": true }).then(refresh)}>{say("stop_telling")}</Button>}>
+          <p>{say("hospitals_are_told")}</p>
+        </Card>
+      )}
       {included.length > 0 && <HospitalExclusion hospitals={included} warning={report.warning} />}
       <UnwitnessedChoices />
     </section>
@@ -159,13 +182,10 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
 
 function ExclusionItem({ of: exclusion }: { of: Exclusion }) {
   const { record, hospital, title } = exclusion;
-  const held = useRecord(record).record;
   return (
     <>
       {record ? (
-        <a class="line" href={recordAddress(record)}>
-          <strong dir="auto">{held ? datedHeading(held) : title || say("untitled_record")}</strong>
-        </a>
+        <RecordLine record={record} title={title} />
       ) : (
         <strong>{tell("all_records_of", { hospital: hospitalName(hospital) })}</strong>
       )}

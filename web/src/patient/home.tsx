@@ -15,6 +15,7 @@ import { PendingOrders, useUnansweredOrders } from "./orders.tsx";
 import { linkUseWords, OutdatedCopies } from "./outside_news.tsx";
 import { RecordList } from "./record_list.tsx";
 import { useReleaseWarning } from "./release_warning.tsx";
+import { RepeatQuestions, useRepeatQuestions } from "./repeats.tsx";
 import { ErrorAnswers, useUnreadErrorAnswers } from "./report_error.tsx";
 import { RepresentativeNotice } from "./representative.tsx";
 import { Requests } from "./requests.tsx";
@@ -26,7 +27,8 @@ const useNewRecords = () => useReport("records", { ...described, new: true, newe
 // Counts what waits for an answer or has to be read.
 export function useWaiting(): number {
   const requests = useReport("requests", { offline: true }).report?.requests ?? [];
-  return requests.length + useHistory().emergencies.filter((one) => one.isWaiting).length + useUnreadErrorAnswers() + useUnansweredOrders();
+  const questions = requests.length + useRepeatQuestions().length;
+  return questions + useHistory().emergencies.filter((one) => one.isWaiting).length + useUnreadErrorAnswers() + useUnansweredOrders();
 }
 
 export function HomePage() {
@@ -43,6 +45,7 @@ export function HomePage() {
       <PendingOrders newRecords={newRecords} />
       {emergencies.map((one) => one.isWaiting && <EmergencyAccess key={one.id} of={one} />)}
       <Requests />
+      <RepeatQuestions />
       <ErrorAnswers />
       {reported.map((one) => (
         <EmergencyAccess key={one.id} of={one} />

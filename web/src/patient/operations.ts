@@ -14,7 +14,7 @@ export type HeldRecord = Api.PatientRecordRow;
 export type Access = Api.PatientAccessRow;
 export type Dispute = Api.PatientDisputeRow;
 export type Exclusion = Api.ExclusionRow;
-export type ExclusionTarget = Api.PatientInputs["include"];
+export type ExclusionTarget = Pick<Api.PatientInputs["include"], "record" | "hospital">;
 export type Recovery = Api.RecoveryCodeOutput;
 
 export type { PatientRequestRow as DoctorsRequest } from "../api_types.ts";

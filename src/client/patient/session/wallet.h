@@ -45,6 +45,7 @@ struct RoundMemory {
   Time earlier_logs_asked{}, revocations_repeated{}, level_asked{}, links_asked{};
   // At these versions nothing was left to do.
   WalletVersion replicated = 0, revoked = 0, consents_checked = 0, derived = 0, indexed = 0, links_checked = 0, names_listed = 0;
+  WalletVersion hiding_checked = 0;
 
   // Each value was computed at the version before it.
   WalletVersion unfinal_at = 0;

@@ -1,5 +1,6 @@
 // caduceus patient exclude, include, exclusions: what emergencies leave out (docs/protocol.md §7, "Exclusions").
 
+#include "client/patient/consent/name_upkeep.h"
 #include "client/patient/emergency/emergency_index.h"
 #include "client/patient/records/own_records.h"
 #include "client/patient/records/patient_summary.h"
@@ -8,36 +9,54 @@
 #include "client/patient/restore/recovery.h"
 #include "client/patient/session/own_entry.h"
 #include "client/patient/session/unwitnessed_choices.h"
+#include "client/patient/sharing/repeat_report.h"
+#include "client/patient/sync/hiding_upkeep.h"
 #include "client/patient/sync/patient_sync.h"
-#include "core/clinical/show/presentation.h"
+#include "core/base/shown_text.h"
+#include "core/roles/patient/consent/name_lists.h"
 #include "core/roles/patient/consent/sharing_choices.h"
-#include "core/roles/patient/records/lost_records.h"
+#include "core/roles/patient/records/found_repeats.h"
 
 namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
 
-struct IncludeInput {
+struct TargetInput {
   std::string record;
   std::string hospital;
 
-  void declare(const Command& command) {
+  // Returns the option that names a record.
+  Option declare(const Command& command) {
     const Option one = command.add_option("--record", record, "A record, with all its versions: h2:1.2"_t);
     command.add_option("--hospital", hospital, "A hospital, with all your current and future records there"_t).excludes(one);
+    return one;
   }
 };
-struct ExcludeInput : IncludeInput {
-  bool is_sure = false;
+struct IncludeInput : TargetInput {
+  bool stops_telling = false;
 
   void declare(const Command& command) {
-    IncludeInput::declare(command);
+    TargetInput::declare(command);
+    command.add_flag("--tell-no-hospitals", stops_telling, "Stop sending your hospitals codes of the hidden names"_t);
+  }
+};
+struct ExcludeInput : TargetInput {
+  bool is_sure = false;
+  bool is_repeat = false;
+  bool tells_hospitals = false;
+
+  void declare(const Command& command) {
+    const Option one = TargetInput::declare(command);
     command.add_flag("--yes", is_sure, "Confirm that you have read the warning"_t);
+    command.add_flag("--as-repeat", is_repeat, "Hide the record only for as long as it repeats an excluded one"_t).needs(one);
+    command.add_flag("--tell-hospitals", tells_hospitals,
+                     "Send your other hospitals codes of the hidden names, so that they hide new repeats while this app is closed"_t);
   }
 };
 
 struct ExclusionsInput : ListInput {
-  IncludeInput target;
+  TargetInput target;
 
   void declare(const Command& command) {
     ListInput::declare(command);
@@ -58,14 +77,17 @@ struct ExclusionsOutput {
   std::vector<ExclusionRow> exclusions;
   std::string warning;
   std::vector<std::string> still_hidden_at{};  // hospitals that have not confirmed the end of an exclusion
-  CADUCEUS_KEYS(ExclusionsOutput, exclusions, warning, still_hidden_at);
+  std::vector<RepeatRow> repeats{};
+  bool tells_hospitals = false;
+  std::vector<std::string> opened{};  // the names that doctors see since this command has shown a repeat
+  CADUCEUS_KEYS(ExclusionsOutput, exclusions, warning, still_hidden_at, repeats, tells_hospitals, opened);
 };
 
 struct ExclusionListOutput {
   Flattened<ExclusionsOutput> current;
-  std::vector<std::string> effects;
+  Flattened<HidingEffects> if_hidden;
   std::optional<Time> as_of;
-  CADUCEUS_KEYS(ExclusionListOutput, current, effects, as_of);
+  CADUCEUS_KEYS(ExclusionListOutput, current, if_hidden, as_of);
 };
 
 // Returns the hospital itself, or its last successor.
@@ -88,6 +110,7 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
       if (!is_confirmed) still_hiding.insert(keeper);
       return;
     }
+    if (pat::is_hidden_as_repeat(step, subject)) return;
     all.push_back({short_name(hospital), record, title, is_confirmed, short_name(keeper)});
     rows.push_back({record.empty() ? short_name(hospital) : record,
                     is_confirmed ? "" : wallet.say("the hospital has not confirmed this yet"_t),
@@ -97,16 +120,17 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
   step.for_each_under(pat::departures, {},
                       [&](const Identity& hospital, const pat::Departure& /*departure*/) { hospitals.push_back(hospital); });
   for (const Identity& hospital : hospitals) add(hospital, roles::subject_of(hospital), "", "");
-  const roles::Revisions revisions = pat::revisions_of(step);
-  for (const pat::HeldRecord& record : pat::records_of(step)) {
-    if (pat::state_of(step, revisions, record) != roles::RecordState::current || record.erased) continue;
-    add(record.name().hospital, revisions.first_version(record.htxm()), to_string(record.name()), title_after_day(record.notice));
-  }
+  const CurrentRecords current = step.has_under(pat::held_exclusions, {}) ? current_records(step) : CurrentRecords();
+  for (const auto& [first, record] : current) add(record.name().hospital, first, to_string(record.name()), title_after_day(record.notice));
   report.say_in_columns(rows);
   ExclusionsOutput output{
       std::move(all),
       wallet.say(
           "In an emergency, doctors will not see what you exclude, and will not be told that anything is missing. If it holds an allergy, a medicine or an illness, or says that one has ended, you may be given the wrong treatment."_t)};
+  output.repeats = repeat_rows(step, current);
+  say_repeats(wallet, output.repeats, report);
+  output.tells_hospitals = pat::tells_for_emergencies(step);
+  if (output.tells_hospitals) report.say(wallet.say("Your hospitals have codes of what you have hidden, and hide new records that repeat it."_t));
   for (const Identity& hospital : pat::visited(step)) {
     if (!still_hiding.contains(hospital)) continue;
     output.still_hidden_at.push_back(short_name(hospital));
@@ -114,7 +138,7 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
         "{0} may still hide records that you have stopped hiding, until this app has reached it. Keep the app open, or open it again soon."_t,
         {wallet.display_name(hospital)}));
   }
-  if (rows.empty() && output.still_hidden_at.empty()) report.say(wallet.say("Nothing is excluded from emergencies."_t));
+  if (rows.empty() && output.repeats.empty() && output.still_hidden_at.empty()) report.say(wallet.say("Nothing is excluded from emergencies."_t));
   return output;
 }
 
@@ -123,7 +147,7 @@ struct ExclusionTarget {
   Bytes32 subject{};
   std::optional<pat::HeldRecord> record;
 };
-Result<ExclusionTarget> target_of(const Wallet& wallet, const IncludeInput& input) {
+Result<ExclusionTarget> target_of(const Wallet& wallet, const TargetInput& input) {
   if (input.record.empty() && input.hospital.empty()) return failure("specify a record or a hospital: --record h1:1.2, or --hospital h1"_t);
   if (!input.record.empty()) {
     TRY(pat::HeldRecord record, find_record(wallet, input.record));
@@ -137,28 +161,23 @@ Result<ExclusionTarget> target_of(const Wallet& wallet, const IncludeInput& inpu
   return ExclusionTarget{hospital, roles::subject_of(hospital), std::nullopt};
 }
 
-// Compares the emergency chart with what it would be without the target.
-std::vector<std::string> effects_of(Wallet& wallet, const ExclusionTarget& target, std::vector<Message>& troubles) {
-  const LongRecords long_records = fetch_long_records(wallet, troubles);
+void choose_target(roles::WriteSet& step, const ExclusionTarget& target, bool is_excluded) {
+  if (target.record) return pat::exclude_record(step, *target.record, is_excluded, wall_clock());
+  pat::choose_exclusion(step, target.hospital, target.subject, is_excluded, wall_clock());
+}
+
+HidingEffects effects_of(Wallet& wallet, const ExclusionTarget& target, std::vector<Message>& troubles) {
+  const auto summary = shown_summary(wallet, fetch_long_records(wallet, troubles));
   roles::WriteSet step = wallet.step();  // which is dropped
-  const auto chart = [&] {
-    return for_choosing(step, summary_of(step, long_records, wallet.language(), wall_clock(), pat::excluded_records(step))).chart;
-  };
-  const clinical::Chart before = chart();
-  pat::choose_exclusion(step, target.hospital, target.subject, true, wall_clock());
-  return effects_of_leaving_out(before, chart());
+  choose_target(step, target, true);
+  return effects_of_hiding(wallet, *summary, std::move(step), target.record ? std::optional(target.subject) : std::nullopt);
 }
 
 // The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
-Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget& target, bool is_excluded) {
+Result<Reported<ExclusionsOutput>> carry_out(Wallet& wallet, roles::WriteSet& step) {
   if (ask_if_representation_ended(wallet)) return failure("nothing was changed"_t, Reject::representation_ended);
-  roles::WriteSet step = wallet.step();
-  if (target.record) {
-    pat::exclude_record(step, *target.record, is_excluded, wall_clock());
-  } else {
-    pat::choose_exclusion(step, target.hospital, target.subject, is_excluded, wall_clock());
-  }
   TRY_VOID(wallet.commit(step));
+  TRY_VOID(update_hiding(wallet));
   std::vector<Message> troubles;
   for (const Identity& hospital : pat::visited(wallet.step())) {
     if (const auto told = tell_exclusions(wallet, hospital); !told) troubles.push_back(told.error());
@@ -168,13 +187,11 @@ Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget&
         Failure("Until this app has reached {0}, an emergency may miss your records there. Keep the app open, or open it again soon."_t,
                 {wallet.display_name(hospital)}));
   }
+  look_after_name_lists(wallet, troubles);
   if (const auto done = bring_index_up_to_date(wallet, std::chrono::seconds(0)); !done) {
     troubles.push_back(Message("your emergency index is not up to date yet: {0}"_t, {done.error()}));
   }
   keep_recoverable(wallet, troubles);
-  if (!is_excluded && target.record && pat::excluded_records(wallet.step()).contains(target.record->htxm())) {
-    troubles.push_back(Message("{0} stays excluded, since its hospital is: include the hospital"_t, {to_string(target.record->name())}));
-  }
   Reported<ExclusionsOutput> report;
   report.output = say_exclusions(wallet, report);
   say_if_unwitnessed(wallet, report);
@@ -182,32 +199,83 @@ Result<Reported<ExclusionsOutput>> choose(Wallet& wallet, const ExclusionTarget&
   return report;
 }
 
+Result<void> agree_to_hide_repeat(roles::WriteSet& step, const ExclusionTarget& target) {
+  const bool is_own_choice = pat::hidden_by_patient(step).contains(target.record->htxm());
+  if (is_own_choice || !step.get(pat::found_repeats, target.subject))
+    return failure("{0} is not listed as a repeat: exclude it without --as-repeat"_t, {to_string(target.record->name())});
+  if (const auto agreed = pat::agree_to_hide(step, *target.record, wall_clock()); !agreed) return failure("nothing was changed"_t, agreed.error());
+  return {};
+}
+
 Result<Reported<ExclusionsOutput>> exclude(Wallet& wallet, const ExcludeInput& input) {
   TRY(const ExclusionTarget target, target_of(wallet, input));
-  if (input.is_sure) return choose(wallet, target, true);
-  std::vector<Message> sentences{
-      "In an emergency, doctors will not see what you exclude, and will not be told that anything is missing. If it holds an allergy, a medicine or an illness, or says that one has ended, you may be given the wrong treatment."_t};
-  for (std::string& effect : effects_of(wallet, target, sentences)) sentences.emplace_back(std::move(effect));
-  return failure("{0} To exclude it anyway, add --yes."_t, {joined_messages(sentences, " ")});
+  if (!input.is_sure) {
+    std::vector<Message> sentences{
+        "In an emergency, doctors will not see what you exclude, and will not be told that anything is missing. If it holds an allergy, a medicine or an illness, or says that one has ended, you may be given the wrong treatment."_t};
+    HidingEffects found = input.is_repeat ? HidingEffects() : effects_of(wallet, target, sentences);
+    for (std::string& effect : found.effects) sentences.emplace_back(std::move(effect));
+    return failure("{0} To exclude it anyway, add --yes."_t, {joined_messages(sentences, " ")});
+  }
+  roles::WriteSet step = wallet.step();
+  if (input.is_repeat) {
+    TRY_VOID(agree_to_hide_repeat(step, target));
+  } else {
+    choose_target(step, target, true);
+  }
+  if (input.tells_hospitals) pat::tell_for_emergencies(step, true);
+  return carry_out(wallet, step);
+}
+
+// Ends the hiding of a record. If it would then be hidden as a repeat, it is ticked, and this returns the names which that opens.
+Result<clinical::Texts> show_record(Wallet& wallet, roles::WriteSet& step, const ExclusionTarget& target, const LongRecords& long_records) {
+  const bool was_repeat = pat::is_hidden_as_repeat(step, target.subject);
+  choose_target(step, target, false);
+  const std::set<TransactionHash> hidden = pat::hidden_by_patient(step);
+  if (hidden.empty() || hidden.contains(target.record->htxm())) return {};
+  const auto names = repeated_names(step, *shown_summary(wallet, long_records), target.subject);
+  if (!names && !was_repeat) return {};
+  if (const auto shown = pat::show_in_emergencies(step, *target.record, wall_clock()); !shown)
+    return failure("nothing was changed"_t, shown.error());
+  return names.value_or(clinical::Texts());
 }
 
 Result<Reported<ExclusionsOutput>> include(Wallet& wallet, const IncludeInput& input) {
-  TRY(const ExclusionTarget target, target_of(wallet, input));
-  return choose(wallet, target, false);
+  std::optional<ExclusionTarget> target;
+  if (!input.stops_telling || !input.record.empty() || !input.hospital.empty()) {
+    TRY(target, target_of(wallet, input));
+  }
+  std::vector<Message> unfetched;  // Sending the choice reports an outage.
+  const LongRecords long_records = target && target->record ? fetch_long_records(wallet, unfetched) : LongRecords();
+  roles::WriteSet step = wallet.step();
+  clinical::Texts opened;
+  if (target && target->record) {
+    TRY(opened, show_record(wallet, step, *target, long_records));
+  } else if (target) {
+    choose_target(step, *target, false);
+  }
+  if (pat::tells_for_emergencies(step) && (input.stops_telling || pat::hidden_by_patient(step).empty())) pat::tell_for_emergencies(step, false);
+  TRY(Reported<ExclusionsOutput> report, carry_out(wallet, step));
+  if (target && target->record && pat::hidden_by_patient(wallet.step()).contains(target->record->htxm())) {
+    report.troubles.push_back(Message("{0} stays excluded, since its hospital is: include the hospital"_t, {to_string(target->record->name())}));
+  }
+  if (!opened.empty()) {
+    report.say(wallet.say("Doctors can now see this in an emergency, also in other records: {0}."_t,
+                          {one_line(clinical::Formatter(wallet.language()).list(opened))}));
+  }
+  report.output.opened = std::move(opened);
+  return report;
 }
 
 Result<Reported<ExclusionListOutput>> list_exclusions(Wallet& wallet, const ExclusionsInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
   Reported<ExclusionListOutput> report;
   report.output.current = say_exclusions(wallet, report);
-  std::vector<std::string> effects;
   if (!input.target.record.empty() || !input.target.hospital.empty()) {
     if (pat::is_loading(wallet.step())) return failure(loading_notice(wallet.step()));
     TRY(const ExclusionTarget target, target_of(wallet, input.target));
-    effects = effects_of(wallet, target, report.troubles);
+    report.output.if_hidden = effects_of(wallet, target, report.troubles);
   }
-  for (const std::string& effect : effects) report.say(effect);
-  report.output.effects = std::move(effects);
+  for (const std::string& effect : report.output.if_hidden.effects) report.say(effect);
   report.output.as_of = say_freshness(wallet, freshness, report);
   return report;
 }

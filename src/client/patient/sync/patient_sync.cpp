@@ -23,6 +23,7 @@
 #include "client/patient/session/wallet.h"
 #include "client/patient/session/wallet_backup.h"
 #include "client/patient/session/wallet_names.h"
+#include "client/patient/sync/hiding_upkeep.h"
 #include "client/patient/sync/notification_settings.h"
 #include "client/words/messages.h"
 #include "core/chain/sup_transaction.h"
@@ -242,6 +243,7 @@ Result<Synced> sync(Wallet& wallet, const SyncOptions& options) {
   send_revocations(wallet, synced.troubles);
   if (!pat::is_loading(wallet.step())) synced.checked_grants = look_after_consents(wallet, synced.troubles);
   renew_readings(wallet, synced);
+  look_after_hiding(wallet, synced);
   look_after_name_lists(wallet, synced.troubles);
   synced.link_changes = look_after_links(wallet, synced.troubles);
   // A former representative gets no mail, and may still have a lost card to cancel.

@@ -1,0 +1,213 @@
+#include "client/patient/emergency/hidden_repeats.h"
+
+#include <algorithm>
+
+#include "client/patient/consent/stop_upkeep.h"
+#include "core/clinical/select/ingredients.h"
+#include "core/roles/patient/consent/name_lists.h"
+#include "core/roles/patient/consent/sharing_choices.h"
+
+namespace caduceus {
+namespace {
+
+namespace pat = roles::patient;
+
+constexpr clinical::JudgeOptions for_all_hospitals{.purpose = clinical::JudgedFor::emergency, .looks_back = true};
+
+pat::FoundRepeat::Names stored_names(const clinical::Texts& texts) {
+  pat::FoundRepeat::Names names;
+  for (const std::string& text : texts) {
+    if (std::ranges::count(names.items, text, &Text<0, UINT32_MAX>::value) == 0) names.items.push_back({text});
+  }
+  return names;
+}
+
+// A hospital that refuses the stop key does not look for repeats.
+bool looks_for_repeats(const roles::WriteSet& step, const Identity& hospital) { return has_acknowledged_stop_key(step, hospital); }
+
+bool has_tags_for(const roles::WriteSet& step, const pat::RecordName& repeat, const TransactionHash& cause) {
+  const pat::NameList list = step.get(pat::name_lists, pat::NameListKey{{}, repeat.hospital}).value_or(pat::NameList{});
+  const auto applies = [&](const pat::ListedName& one) { return one.source == cause && one.name.applies_to(repeat.place); };
+  return looks_for_repeats(step, repeat.hospital) && std::ranges::any_of(list.names.items, applies);
+}
+
+bool has_erased_hidden_record(const roles::WriteSet& step) {
+  return std::ranges::any_of(pat::hidden_by_patient(step), [&](const TransactionHash& htxm) {
+    return pat::record_at(step, step.get(pat::records_by_hash, htxm).value()).value().erased.has_value();
+  });
+}
+
+bool can_open_name(const clinical::RecordFacts& facts, const clinical::RecordFacts::Name& name, bool is_diagnosis) {
+  const auto has = [&](const clinical::RecordFacts::Names& names) { return std::ranges::count(names.items, name) > 0; };
+  const auto is_medicine = [&](const clinical::RecordFacts::Ingredient& one) { return has(one.keys); };
+  return has(facts.diagnoses) || (!is_diagnosis && (has(facts.indications) || std::ranges::any_of(facts.ingredients.items, is_medicine)));
+}
+
+}  // namespace
+
+RepeatFinder::RepeatFinder(const roles::WriteSet& step, const PatientSummary& summary)
+    : summary_(for_choosing(step, summary)), facts_(summary_.chart) {
+  first_versions_.reserve(summary_.records.size());
+  for (const pat::HeldRecord& record : summary_.records) first_versions_.push_back(pat::versions_up_to(step, record.htxm()).back());
+}
+
+clinical::Standings RepeatFinder::standings(const roles::WriteSet& step) const {
+  const std::set<TransactionHash> hidden = pat::hidden_by_patient(step);
+  clinical::Standings all;
+  for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+    if (hidden.contains(summary_.records[i].htxm())) {
+      all[i] = clinical::Standing::withheld;
+    } else if (pat::is_shown_in_emergencies(step, summary_.records[i])) {
+      all[i] = clinical::Standing::ticked;
+    }
+  }
+  return all;
+}
+
+bool RepeatFinder::is_read(std::size_t source) const {
+  const clinical::Source& one = summary_.chart.sources[source];
+  return one.feeds_chart() && one.content != clinical::Content::not_fetched && one.content != clinical::Content::notice;
+}
+
+// Each hospital judges its own records alone, so it does not know that another one's record has opened a name.
+std::map<std::size_t, clinical::Disclosure> RepeatFinder::left_out_by_hospitals(const roles::WriteSet& step,
+                                                                                const clinical::Standings& chosen) const {
+  std::set<Identity> hospitals;
+  for (const auto& [i, standing] : chosen) {
+    if (standing == clinical::Standing::withheld) hospitals.insert(summary_.records[i].name().hospital);
+  }
+  const bool holds_stops = std::ranges::all_of(pat::visited(step), [&](const Identity& one) { return has_acknowledged_stop_key(step, one); });
+  std::map<std::size_t, clinical::Disclosure> all;
+  for (const Identity& hospital : hospitals) {
+    if (!looks_for_repeats(step, hospital)) continue;
+    std::vector<clinical::JudgedRecord> records = facts_.judged(chosen);
+    for (std::size_t i = 0; i < records.size(); ++i) {
+      records[i].batch = summary_.records[i].notice.place.batch;
+      if (summary_.records[i].name().hospital != hospital) records[i].standing = clinical::Standing::absent;
+    }
+    const clinical::DisclosureJudge judge(std::move(records), {.purpose = clinical::JudgedFor::emergency, .holds_stops = holds_stops});
+    for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+      if (judge.verdict(i).is_repeat) all.emplace(i, judge.verdict(i));
+    }
+  }
+  return all;
+}
+
+// Returns what doctors would miss with each repeat. That includes a stop whose entry stays visible at a hospital that cannot mark it.
+std::map<std::size_t, clinical::Texts> RepeatFinder::dangers(const roles::WriteSet& step, const clinical::DisclosureJudge& judge) const {
+  const std::vector<clinical::Entry>& entries = summary_.chart.entries;
+  const auto mixed = judge.mixed_repeats();
+  std::map<std::size_t, clinical::Texts> all;
+  for (const clinical::Entry& entry : entries) {
+    const auto found = mixed.find(entry.source);
+    if (found != mixed.end() && found->second.contains(static_cast<std::uint32_t>(entry.position))) all[entry.source].push_back(entry.name);
+  }
+  for (const clinical::EntryUpdate& stop : stops_across_hospitals(summary_)) {
+    const std::size_t source = entries[stop.entry].source;
+    const bool stays = judge.reader_has(source) || mixed.contains(source);
+    if (stays && !has_acknowledged_stop_key(step, summary_.records[source].name().hospital))
+      all[entries[stop.by].source].push_back(entries[stop.entry].name);
+  }
+  return all;
+}
+
+RepeatFinder::Repeats RepeatFinder::repeats(const roles::WriteSet& step) const {
+  const clinical::Standings chosen = standings(step);
+  const clinical::DisclosureJudge judge(facts_.judged(chosen), for_all_hospitals);
+  const auto left_out = left_out_by_hospitals(step, chosen);
+  auto lost = dangers(step, judge);
+  Repeats all;
+  for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+    const bool is_repeat = judge.verdict(i).is_repeat;
+    if (!is_read(i) || judge.verdict(i).is_withheld || (!is_repeat && !left_out.contains(i))) continue;
+    const clinical::Disclosure& verdict = is_repeat ? judge.verdict(i) : left_out.at(i);
+    pat::FoundRepeat& one = all[i];
+    one.names = stored_names(facts_.shown(verdict.names));
+    one.dangers = stored_names(lost[i]);
+    one.needs_answer = (!is_repeat || !lost[i].empty()) && !pat::has_agreed_to_hide(step, summary_.records[i]);
+    one.is_left_out = left_out.contains(i);
+    if (!verdict.cause) continue;
+    one.cause = first_versions_[*verdict.cause];
+    one.is_left_out = one.is_left_out || has_tags_for(step, summary_.records[i].name(), summary_.records[*verdict.cause].htxm());
+  }
+  return all;
+}
+
+bool RepeatFinder::hide_repeats(roles::WriteSet& step, bool has_all_records, Time now) const {
+  const Repeats found = repeats(step);
+  std::map<Identity, std::size_t> room;  // for repeats, each of which takes two choices
+  for (const Identity& hospital : pat::hospitals_with_records(step)) room[hospital] = pat::room_for_upkeep(step, hospital, now) / 2;
+  bool has_room = true;
+  for (const auto& [i, repeat] : found) {
+    const pat::HeldRecord& record = summary_.records[i];
+    step.put(pat::found_repeats, first_versions_[i], repeat);
+    std::size_t& left = room[record.name().hospital];
+    const bool is_hidden = pat::is_hidden_as_repeat(step, first_versions_[i]);
+    if (is_hidden && repeat.needs_answer && has_all_records) pat::hide_as_repeat(step, record, false, now);
+    if (is_hidden || repeat.needs_answer) continue;
+    has_room = has_room && left > 0;
+    if (left == 0) continue;
+    --left;
+    pat::hide_as_repeat(step, record, true, now);
+  }
+  lift_former_repeats(step, found, has_all_records, now);
+  return has_room;
+}
+
+// A withdrawn repeat stays hidden, since its hospital still has what it said.
+void RepeatFinder::lift_former_repeats(roles::WriteSet& step, const Repeats& found, bool has_all_records, Time now) const {
+  const bool knows_all_causes = has_all_records && !has_erased_hidden_record(step);
+  std::set<TransactionHash> read;
+  for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+    if (is_read(i)) read.insert(first_versions_[i]);
+  }
+  std::set<TransactionHash> stale;
+  step.for_each_under(pat::found_repeats, {}, [&](const TransactionHash& first, const pat::FoundRepeat& /*one*/) { stale.insert(first); });
+  for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+    const TransactionHash& first = first_versions_[i];
+    if (found.contains(i) || (!has_all_records && summary_.chart.sources[i].feeds_chart() && !is_read(i))) stale.erase(first);
+    if (found.contains(i) || !is_read(i) || !pat::is_hidden_as_repeat(step, first)) continue;
+    const auto cause = step.get(pat::found_repeats, first).value_or(pat::FoundRepeat{}).cause;
+    if (knows_all_causes || (cause && read.contains(*cause))) {
+      pat::hide_as_repeat(step, summary_.records[i], false, now);
+    } else {
+      stale.erase(first);
+    }
+  }
+  for (const TransactionHash& first : stale) step.erase(pat::found_repeats, first);
+}
+
+clinical::Texts RepeatFinder::hidden_medicines(const roles::WriteSet& step, const std::set<std::size_t>& hidden) const {
+  const clinical::Chart& chart = summary_.chart;
+  std::set<std::string> keys;
+  for (const clinical::Line& line : chart.lines(clinical::Section::medicines)) {
+    const auto is_hidden = [&](std::size_t entry) { return hidden.contains(chart.entries[entry].source); };
+    if (!is_hidden(line.entry) && std::ranges::none_of(line.merged, is_hidden)) continue;
+    for (const clinical::Texts& ingredient : ingredient_keys(chart.entries[line.entry])) keys.insert(ingredient.front());
+  }
+  std::vector<clinical::HiddenName> names = clinical::DisclosureJudge(facts_.judged(standings(step)), for_all_hospitals).hidden_names();
+  std::erase_if(names, [&](const clinical::HiddenName& one) { return !keys.contains(one.name.value); });
+  return facts_.shown(names);
+}
+
+// Once the earliest record with a name is hidden, the others are its repeats, unless the patient has ticked them.
+std::map<std::size_t, clinical::Texts> RepeatFinder::open_records(const roles::WriteSet& step, std::size_t hidden) const {
+  const std::vector<clinical::JudgedRecord> records = facts_.judged(standings(step));
+  const clinical::DisclosureJudge judge(records, for_all_hospitals);
+  std::map<std::size_t, std::vector<clinical::HiddenName>> open;
+  for (const auto& [name, holder] : judge.open_names(hidden)) {
+    const bool is_diagnosis = std::ranges::count(facts_.of(hidden).diagnoses.items, name) > 0;
+    std::size_t earliest = holder;
+    for (std::size_t i = 0; i < records.size(); ++i) {
+      if (!judge.reader_has(i) || !can_open_name(facts_.of(i), name, is_diagnosis)) continue;
+      if (records[i].standing == clinical::Standing::ticked) open[i].push_back({name});
+      if (!records[i].is_upload && records[i].batch < records[earliest].batch) earliest = i;
+    }
+    open[earliest].push_back({name});
+  }
+  std::map<std::size_t, clinical::Texts> all;
+  for (const auto& [i, names] : open) all[i] = facts_.shown(names);
+  return all;
+}
+
+}  // namespace caduceus
