@@ -40,31 +40,6 @@ StopKeyDelivery stop_key_delivery(const roles::WriteSet& step, const Identity& h
   return known && known->link == link ? *known : StopKeyDelivery{link};
 }
 
-// Returns whether any hospital was asked.
-bool offer_stop_key(Wallet& wallet) {
-  roles::WriteSet step = wallet.step();
-  std::map<Identity, StopKeyDelivery> all;
-  for (const Identity& hospital : pat::visited(step)) all.emplace(hospital, stop_key_delivery(step, hospital));
-  const auto lacking = std::ranges::count_if(all, [](const auto& one) { return !one.second.is_acknowledged; });
-  std::vector<RecordsClient::Call> calls;
-  for (auto& [hospital, delivery] : all) {
-    const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
-    const bool is_everywhere = lacking == (delivery.is_acknowledged ? 0 : 1);
-    const bool knows_all = delivery.is_acknowledged && (delivery.is_everywhere || !is_everywhere);
-    if (knows_all || cursor.complete != cursor.asked || delivery.failed == cursor.complete) continue;
-    delivery.failed = cursor.complete;
-    step.put(stop_key_deliveries, hospital, delivery);
-    delivery = {delivery.link, true, is_everywhere};
-    calls.push_back({hospital, roles::SetStopKey{Wiped<Bytes32>(wallet.self().key_for(roles::stop_key_use).expose()), is_everywhere}});
-  }
-  if (calls.empty()) return false;
-  wallet.hospitals().exchange_each(calls);
-  for (const RecordsClient::Call& call : calls) {
-    if (call.result<roles::SetStopKey>()) step.put(stop_key_deliveries, call.hospital, all.at(call.hospital));
-  }
-  return wallet.commit(step).has_value();
-}
-
 bool is_stop_entry(const clinical::Entry& entry) { return !entry.lineage.ends.empty() || (is_lasting(entry) && is_ending(entry)); }
 
 // Returns the records that each reader of an open consent has, and those that an emergency has if it lacks any.
@@ -94,9 +69,39 @@ bool may_have_stop(const roles::WriteSet& step, const pat::HeldRecord& record, T
 
 }  // namespace
 
-// Each pass settles every hospital that it asks, so a second one only tells the first hospitals that all have the key.
+std::map<Identity, bool> stop_keys_due(const roles::WriteSet& step) {
+  std::map<Identity, StopKeyDelivery> all;
+  for (const Identity& hospital : pat::visited(step)) all.emplace(hospital, stop_key_delivery(step, hospital));
+  const auto lacking = std::ranges::count_if(all, [](const auto& one) { return !one.second.is_acknowledged; });
+  std::map<Identity, bool> due;
+  for (const auto& [hospital, delivery] : all) {
+    const bool is_everywhere = lacking == (delivery.is_acknowledged ? 0 : 1);
+    if (delivery.is_acknowledged && (delivery.is_everywhere || !is_everywhere)) continue;
+    const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
+    if (cursor.complete == cursor.asked && delivery.failed != cursor.complete) due.emplace(hospital, is_everywhere);
+  }
+  return due;
+}
+
+void note_stop_key_answer(roles::WriteSet& step, const Identity& hospital, bool is_everywhere, bool is_acknowledged) {
+  StopKeyDelivery delivery = stop_key_delivery(step, hospital);
+  delivery.failed = pat::cursor_at(step, hospital).complete;
+  step.put(stop_key_deliveries, hospital, is_acknowledged ? StopKeyDelivery{delivery.link, true, is_everywhere} : delivery);
+}
+
+// A second pass tells the hospitals of the first one that all have the key.
 void send_stop_key(Wallet& wallet) {
-  if (offer_stop_key(wallet)) offer_stop_key(wallet);
+  for (auto due = stop_keys_due(wallet.step()); !due.empty(); due = stop_keys_due(wallet.step())) {
+    const Wiped<Bytes32> key(wallet.self().key_for(roles::stop_key_use).expose());
+    std::vector<RecordsClient::Call> calls;
+    calls.reserve(due.size());
+    for (const auto& [hospital, is_everywhere] : due) calls.push_back({hospital, roles::SetStopKey{key, is_everywhere}});
+    wallet.hospitals().exchange_each(calls);
+    roles::WriteSet step = wallet.step();
+    for (const RecordsClient::Call& call : calls)
+      note_stop_key_answer(step, call.hospital, due.at(call.hospital), call.result<roles::SetStopKey>().has_value());
+    if (!wallet.commit(step)) return;
+  }
 }
 
 bool has_acknowledged_stop_key(const roles::WriteSet& step, const Identity& hospital) {

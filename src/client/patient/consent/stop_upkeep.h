@@ -2,6 +2,7 @@
 // that by stop tags once they have the patient's stop key, and the wallet marks the entries that tags do not reach.
 #pragma once
 
+#include <map>
 #include <span>
 #include <vector>
 
@@ -10,8 +11,11 @@
 
 namespace caduceus {
 
-// Sends the stop key to each linked hospital that may lack it, and tells them once all have it. A hospital that refuses or is silent is
-// asked again after the next comparison with it.
+// Returns the linked hospitals that may lack the stop key or the news that all have it, each with SetStopKey::is_everywhere. A hospital that
+// has refused or was silent is due again after the next comparison with it.
+[[nodiscard]] std::map<Identity, bool> stop_keys_due(const roles::WriteSet& step);
+void note_stop_key_answer(roles::WriteSet& step, const Identity& hospital, bool is_everywhere, bool is_acknowledged);
+// Asks those hospitals until none is due.
 void send_stop_key(Wallet& wallet);
 [[nodiscard]] bool has_acknowledged_stop_key(const roles::WriteSet& step, const Identity& hospital);
 

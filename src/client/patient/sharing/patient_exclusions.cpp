@@ -174,8 +174,7 @@ HidingEffects effects_of(Wallet& wallet, const ExclusionTarget& target, std::vec
 }
 
 // The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
-Result<Reported<ExclusionsOutput>> carry_out(Wallet& wallet, roles::WriteSet& step) {
-  if (ask_if_representation_ended(wallet)) return failure("nothing was changed"_t, Reject::representation_ended);
+Result<Reported<ExclusionsOutput>> carry_out(Wallet& wallet, const roles::WriteSet& step) {
   TRY_VOID(wallet.commit(step));
   TRY_VOID(update_hiding(wallet));
   std::vector<Message> troubles;
@@ -216,6 +215,7 @@ Result<Reported<ExclusionsOutput>> exclude(Wallet& wallet, const ExcludeInput& i
     for (std::string& effect : found.effects) sentences.emplace_back(std::move(effect));
     return failure("{0} To exclude it anyway, add --yes."_t, {joined_messages(sentences, " ")});
   }
+  if (ask_if_representation_ended(wallet)) return failure("nothing was changed"_t, Reject::representation_ended);
   roles::WriteSet step = wallet.step();
   if (input.is_repeat) {
     TRY_VOID(agree_to_hide_repeat(step, target));
@@ -227,12 +227,13 @@ Result<Reported<ExclusionsOutput>> exclude(Wallet& wallet, const ExcludeInput& i
 }
 
 // Ends the hiding of a record. If it would then be hidden as a repeat, it is ticked, and this returns the names which that opens.
-Result<clinical::Texts> show_record(Wallet& wallet, roles::WriteSet& step, const ExclusionTarget& target, const LongRecords& long_records) {
+Result<clinical::Texts> show_record(Wallet& wallet, roles::WriteSet& step, const ExclusionTarget& target) {
   const bool was_repeat = pat::is_hidden_as_repeat(step, target.subject);
   choose_target(step, target, false);
   const std::set<TransactionHash> hidden = pat::hidden_by_patient(step);
   if (hidden.empty() || hidden.contains(target.record->htxm())) return {};
-  const auto names = repeated_names(step, *shown_summary(wallet, long_records), target.subject);
+  std::vector<Message> unfetched;  // Sending the choice reports an outage.
+  const auto names = repeated_names(step, *shown_summary(wallet, fetch_long_records(wallet, unfetched)), target.subject);
   if (!names && !was_repeat) return {};
   if (const auto shown = pat::show_in_emergencies(step, *target.record, wall_clock()); !shown)
     return failure("nothing was changed"_t, shown.error());
@@ -244,12 +245,11 @@ Result<Reported<ExclusionsOutput>> include(Wallet& wallet, const IncludeInput& i
   if (!input.stops_telling || !input.record.empty() || !input.hospital.empty()) {
     TRY(target, target_of(wallet, input));
   }
-  std::vector<Message> unfetched;  // Sending the choice reports an outage.
-  const LongRecords long_records = target && target->record ? fetch_long_records(wallet, unfetched) : LongRecords();
+  if (ask_if_representation_ended(wallet)) return failure("nothing was changed"_t, Reject::representation_ended);
   roles::WriteSet step = wallet.step();
   clinical::Texts opened;
   if (target && target->record) {
-    TRY(opened, show_record(wallet, step, *target, long_records));
+    TRY(opened, show_record(wallet, step, *target));
   } else if (target) {
     choose_target(step, *target, false);
   }
