@@ -1,6 +1,7 @@
 #include "client/patient/emergency/hidden_repeats.h"
 
 #include <algorithm>
+#include <span>
 
 #include "client/patient/consent/stop_upkeep.h"
 #include "core/clinical/select/ingredients.h"
@@ -11,8 +12,6 @@ namespace caduceus {
 namespace {
 
 namespace pat = roles::patient;
-
-constexpr clinical::JudgeOptions for_all_hospitals{.purpose = clinical::JudgedFor::emergency, .looks_back = true};
 
 pat::FoundRepeat::Names stored_names(const clinical::Texts& texts) {
   pat::FoundRepeat::Names names;
@@ -31,6 +30,19 @@ bool has_tags_for(const roles::WriteSet& step, const pat::RecordName& repeat, co
   return looks_for_repeats(step, repeat.hospital) && std::ranges::any_of(list.names.items, applies);
 }
 
+// Numbers the records as their hospitals order them. A move puts a whole history into one batch, so there the time counts.
+std::vector<std::uint64_t> order_at_hospitals(std::span<const pat::HeldRecord> records) {
+  const auto arrival = [](const pat::HeldRecord& one) { return std::pair(one.notice.place.batch, one.notice.terms.written); };
+  std::vector<std::pair<std::uint32_t, Time>> sorted(records.size());
+  std::ranges::transform(records, sorted.begin(), arrival);
+  std::ranges::sort(sorted);
+  std::vector<std::uint64_t> order;
+  order.reserve(records.size());
+  for (const pat::HeldRecord& one : records)
+    order.push_back(static_cast<std::uint64_t>(std::ranges::lower_bound(sorted, arrival(one)) - sorted.begin()));
+  return order;
+}
+
 bool has_erased_hidden_record(const roles::WriteSet& step) {
   return std::ranges::any_of(pat::hidden_by_patient(step), [&](const TransactionHash& htxm) {
     return pat::record_at(step, step.get(pat::records_by_hash, htxm).value()).value().erased.has_value();
@@ -45,27 +57,14 @@ bool can_open_name(const clinical::RecordFacts& facts, const clinical::RecordFac
 
 }  // namespace
 
-RepeatFinder::RepeatFinder(const roles::WriteSet& step, const PatientSummary& summary)
-    : summary_(for_choosing(step, summary)), facts_(summary_.chart) {
-  first_versions_.reserve(summary_.records.size());
-  for (const pat::HeldRecord& record : summary_.records) first_versions_.push_back(pat::versions_up_to(step, record.htxm()).back());
-}
-
-clinical::Standings RepeatFinder::standings(const roles::WriteSet& step) const {
-  const std::set<TransactionHash> hidden = pat::hidden_by_patient(step);
-  clinical::Standings all;
-  for (std::size_t i = 0; i < summary_.records.size(); ++i) {
-    if (hidden.contains(summary_.records[i].htxm())) {
-      all[i] = clinical::Standing::withheld;
-    } else if (pat::is_shown_in_emergencies(step, summary_.records[i])) {
-      all[i] = clinical::Standing::ticked;
-    }
-  }
-  return all;
+RepeatFinder::RepeatFinder(const roles::WriteSet& step, LongRecords long_records, Language language, Time now)
+    : judged_(step, std::move(long_records), language, now) {
+  first_versions_.reserve(summary().records.size());
+  for (const pat::HeldRecord& one : summary().records) first_versions_.push_back(pat::versions_up_to(step, one.htxm()).back());
 }
 
 bool RepeatFinder::is_read(std::size_t source) const {
-  const clinical::Source& one = summary_.chart.sources[source];
+  const clinical::Source& one = summary().chart.sources[source];
   return one.feeds_chart() && one.content != clinical::Content::not_fetched && one.content != clinical::Content::notice;
 }
 
@@ -74,19 +73,21 @@ std::map<std::size_t, clinical::Disclosure> RepeatFinder::left_out_by_hospitals(
                                                                                 const clinical::Standings& chosen) const {
   std::set<Identity> hospitals;
   for (const auto& [i, standing] : chosen) {
-    if (standing == clinical::Standing::withheld) hospitals.insert(summary_.records[i].name().hospital);
+    if (standing == clinical::Standing::withheld) hospitals.insert(record(i).name().hospital);
   }
-  const bool holds_stops = std::ranges::all_of(pat::visited(step), [&](const Identity& one) { return has_acknowledged_stop_key(step, one); });
+  const bool holds_stops =
+      std::ranges::all_of(pat::visited(step), [&](const Identity& one) { return has_acknowledged_stop_key(step, one); });
+  const std::vector<std::uint64_t> order = order_at_hospitals(summary().records);
   std::map<std::size_t, clinical::Disclosure> all;
   for (const Identity& hospital : hospitals) {
     if (!looks_for_repeats(step, hospital)) continue;
-    std::vector<clinical::JudgedRecord> records = facts_.judged(chosen);
+    std::vector<clinical::JudgedRecord> records = judged_.facts().judged(chosen);
     for (std::size_t i = 0; i < records.size(); ++i) {
-      records[i].batch = summary_.records[i].notice.place.batch;
-      if (summary_.records[i].name().hospital != hospital) records[i].standing = clinical::Standing::absent;
+      records[i].batch = order[i];
+      if (record(i).name().hospital != hospital) records[i].standing = clinical::Standing::absent;
     }
     const clinical::DisclosureJudge judge(std::move(records), {.purpose = clinical::JudgedFor::emergency, .holds_stops = holds_stops});
-    for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+    for (std::size_t i = 0; i < first_versions_.size(); ++i) {
       if (judge.verdict(i).is_repeat) all.emplace(i, judge.verdict(i));
     }
   }
@@ -95,40 +96,40 @@ std::map<std::size_t, clinical::Disclosure> RepeatFinder::left_out_by_hospitals(
 
 // Returns what doctors would miss with each repeat. That includes a stop whose entry stays visible at a hospital that cannot mark it.
 std::map<std::size_t, clinical::Texts> RepeatFinder::dangers(const roles::WriteSet& step, const clinical::DisclosureJudge& judge) const {
-  const std::vector<clinical::Entry>& entries = summary_.chart.entries;
+  const std::vector<clinical::Entry>& entries = summary().chart.entries;
   const auto mixed = judge.mixed_repeats();
   std::map<std::size_t, clinical::Texts> all;
   for (const clinical::Entry& entry : entries) {
     const auto found = mixed.find(entry.source);
     if (found != mixed.end() && found->second.contains(static_cast<std::uint32_t>(entry.position))) all[entry.source].push_back(entry.name);
   }
-  for (const clinical::EntryUpdate& stop : stops_across_hospitals(summary_)) {
+  for (const clinical::EntryUpdate& stop : stops_across_hospitals(summary())) {
     const std::size_t source = entries[stop.entry].source;
     const bool stays = judge.reader_has(source) || mixed.contains(source);
-    if (stays && !has_acknowledged_stop_key(step, summary_.records[source].name().hospital))
+    if (stays && !has_acknowledged_stop_key(step, record(source).name().hospital))
       all[entries[stop.by].source].push_back(entries[stop.entry].name);
   }
   return all;
 }
 
 RepeatFinder::Repeats RepeatFinder::repeats(const roles::WriteSet& step) const {
-  const clinical::Standings chosen = standings(step);
-  const clinical::DisclosureJudge judge(facts_.judged(chosen), for_all_hospitals);
+  const clinical::Standings chosen = judged_.for_emergencies(step);
+  const clinical::DisclosureJudge judge = judged_.judge(chosen, clinical::JudgedFor::emergency);
   const auto left_out = left_out_by_hospitals(step, chosen);
   auto lost = dangers(step, judge);
   Repeats all;
-  for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+  for (std::size_t i = 0; i < first_versions_.size(); ++i) {
     const bool is_repeat = judge.verdict(i).is_repeat;
     if (!is_read(i) || judge.verdict(i).is_withheld || (!is_repeat && !left_out.contains(i))) continue;
     const clinical::Disclosure& verdict = is_repeat ? judge.verdict(i) : left_out.at(i);
     pat::FoundRepeat& one = all[i];
-    one.names = stored_names(facts_.shown(verdict.names));
+    one.names = stored_names(judged_.facts().shown(verdict.names));
     one.dangers = stored_names(lost[i]);
-    one.needs_answer = (!is_repeat || !lost[i].empty()) && !pat::has_agreed_to_hide(step, summary_.records[i]);
+    one.needs_answer = (!is_repeat || !lost[i].empty()) && !pat::has_agreed_to_hide(step, record(i));
     one.is_left_out = left_out.contains(i);
     if (!verdict.cause) continue;
     one.cause = first_versions_[*verdict.cause];
-    one.is_left_out = one.is_left_out || has_tags_for(step, summary_.records[i].name(), summary_.records[*verdict.cause].htxm());
+    one.is_left_out = one.is_left_out || has_tags_for(step, record(i).name(), record(*verdict.cause).htxm());
   }
   return all;
 }
@@ -139,16 +140,15 @@ bool RepeatFinder::hide_repeats(roles::WriteSet& step, bool has_all_records, Tim
   for (const Identity& hospital : pat::hospitals_with_records(step)) room[hospital] = pat::room_for_upkeep(step, hospital, now) / 2;
   bool has_room = true;
   for (const auto& [i, repeat] : found) {
-    const pat::HeldRecord& record = summary_.records[i];
     step.put(pat::found_repeats, first_versions_[i], repeat);
-    std::size_t& left = room[record.name().hospital];
+    std::size_t& left = room[record(i).name().hospital];
     const bool is_hidden = pat::is_hidden_as_repeat(step, first_versions_[i]);
-    if (is_hidden && repeat.needs_answer && has_all_records) pat::hide_as_repeat(step, record, false, now);
+    if (is_hidden && repeat.needs_answer && has_all_records) pat::hide_as_repeat(step, record(i), false, now);
     if (is_hidden || repeat.needs_answer) continue;
     has_room = has_room && left > 0;
     if (left == 0) continue;
     --left;
-    pat::hide_as_repeat(step, record, true, now);
+    pat::hide_as_repeat(step, record(i), true, now);
   }
   lift_former_repeats(step, found, has_all_records, now);
   return has_room;
@@ -158,18 +158,18 @@ bool RepeatFinder::hide_repeats(roles::WriteSet& step, bool has_all_records, Tim
 void RepeatFinder::lift_former_repeats(roles::WriteSet& step, const Repeats& found, bool has_all_records, Time now) const {
   const bool knows_all_causes = has_all_records && !has_erased_hidden_record(step);
   std::set<TransactionHash> read;
-  for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+  for (std::size_t i = 0; i < first_versions_.size(); ++i) {
     if (is_read(i)) read.insert(first_versions_[i]);
   }
   std::set<TransactionHash> stale;
   step.for_each_under(pat::found_repeats, {}, [&](const TransactionHash& first, const pat::FoundRepeat& /*one*/) { stale.insert(first); });
-  for (std::size_t i = 0; i < summary_.records.size(); ++i) {
+  for (std::size_t i = 0; i < first_versions_.size(); ++i) {
     const TransactionHash& first = first_versions_[i];
-    if (found.contains(i) || (!has_all_records && summary_.chart.sources[i].feeds_chart() && !is_read(i))) stale.erase(first);
+    if (found.contains(i) || (!has_all_records && summary().chart.sources[i].feeds_chart() && !is_read(i))) stale.erase(first);
     if (found.contains(i) || !is_read(i) || !pat::is_hidden_as_repeat(step, first)) continue;
     const auto cause = step.get(pat::found_repeats, first).value_or(pat::FoundRepeat{}).cause;
     if (knows_all_causes || (cause && read.contains(*cause))) {
-      pat::hide_as_repeat(step, summary_.records[i], false, now);
+      pat::hide_as_repeat(step, record(i), false, now);
     } else {
       stale.erase(first);
     }
@@ -178,35 +178,36 @@ void RepeatFinder::lift_former_repeats(roles::WriteSet& step, const Repeats& fou
 }
 
 clinical::Texts RepeatFinder::hidden_medicines(const roles::WriteSet& step, const std::set<std::size_t>& hidden) const {
-  const clinical::Chart& chart = summary_.chart;
+  const clinical::Chart& chart = summary().chart;
   std::set<std::string> keys;
   for (const clinical::Line& line : chart.lines(clinical::Section::medicines)) {
     const auto is_hidden = [&](std::size_t entry) { return hidden.contains(chart.entries[entry].source); };
     if (!is_hidden(line.entry) && std::ranges::none_of(line.merged, is_hidden)) continue;
     for (const clinical::Texts& ingredient : ingredient_keys(chart.entries[line.entry])) keys.insert(ingredient.front());
   }
-  std::vector<clinical::HiddenName> names = clinical::DisclosureJudge(facts_.judged(standings(step)), for_all_hospitals).hidden_names();
+  std::vector<clinical::HiddenName> names = judged_.judge(judged_.for_emergencies(step), clinical::JudgedFor::emergency).hidden_names();
   std::erase_if(names, [&](const clinical::HiddenName& one) { return !keys.contains(one.name.value); });
-  return facts_.shown(names);
+  return judged_.facts().shown(names);
 }
 
 // Once the earliest record with a name is hidden, the others are its repeats, unless the patient has ticked them.
 std::map<std::size_t, clinical::Texts> RepeatFinder::open_records(const roles::WriteSet& step, std::size_t hidden) const {
-  const std::vector<clinical::JudgedRecord> records = facts_.judged(standings(step));
-  const clinical::DisclosureJudge judge(records, for_all_hospitals);
+  const clinical::Standings chosen = judged_.for_emergencies(step);
+  const std::vector<clinical::JudgedRecord> records = judged_.facts().judged(chosen);
+  const clinical::DisclosureJudge judge = judged_.judge(chosen, clinical::JudgedFor::emergency);
   std::map<std::size_t, std::vector<clinical::HiddenName>> open;
   for (const auto& [name, holder] : judge.open_names(hidden)) {
-    const bool is_diagnosis = std::ranges::count(facts_.of(hidden).diagnoses.items, name) > 0;
+    const bool is_diagnosis = std::ranges::count(judged_.facts().of(hidden).diagnoses.items, name) > 0;
     std::size_t earliest = holder;
     for (std::size_t i = 0; i < records.size(); ++i) {
-      if (!judge.reader_has(i) || !can_open_name(facts_.of(i), name, is_diagnosis)) continue;
+      if (!judge.reader_has(i) || !can_open_name(judged_.facts().of(i), name, is_diagnosis)) continue;
       if (records[i].standing == clinical::Standing::ticked) open[i].push_back({name});
       if (!records[i].is_upload && records[i].batch < records[earliest].batch) earliest = i;
     }
     open[earliest].push_back({name});
   }
   std::map<std::size_t, clinical::Texts> all;
-  for (const auto& [i, names] : open) all[i] = facts_.shown(names);
+  for (const auto& [i, names] : open) all[i] = judged_.facts().shown(names);
   return all;
 }
 

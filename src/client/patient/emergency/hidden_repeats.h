@@ -7,23 +7,19 @@
 #include <set>
 #include <vector>
 
-#include "client/patient/records/patient_summary.h"
-#include "core/clinical/select/chart_facts.h"
+#include "client/patient/consent/judged_records.h"
 #include "core/roles/patient/records/found_repeats.h"
 
 namespace caduceus {
 
-// Judges one summary under the choices of any step. Records are named by their indexes in the summary.
+// Makes the chart once, and judges it under the choices of any step. Records are named by their indexes in the summary.
 class RepeatFinder {
  public:
   using Repeats = std::map<std::size_t, roles::patient::FoundRepeat>;
 
-  // REQUIRES: the summary leaves out no record.
-  RepeatFinder(const roles::WriteSet& step, const PatientSummary& summary);
-  RepeatFinder(const RepeatFinder&) = delete;
-  RepeatFinder& operator=(const RepeatFinder&) = delete;
+  RepeatFinder(const roles::WriteSet& step, LongRecords long_records, Language language, Time now);
 
-  [[nodiscard]] const PatientSummary& summary() const { return summary_; }
+  [[nodiscard]] const PatientSummary& summary() const { return judged_.summary(); }
   [[nodiscard]] Repeats repeats(const roles::WriteSet& step) const;
 
   // Stores the repeats, and hides those that need no answer. It lifts the hiding of a record that is no repeat any more, unless a record
@@ -36,15 +32,14 @@ class RepeatFinder {
   [[nodiscard]] std::map<std::size_t, clinical::Texts> open_records(const roles::WriteSet& step, std::size_t hidden) const;
 
  private:
-  [[nodiscard]] clinical::Standings standings(const roles::WriteSet& step) const;
+  [[nodiscard]] const roles::patient::HeldRecord& record(std::size_t i) const { return summary().records[i]; }
   [[nodiscard]] std::map<std::size_t, clinical::Disclosure> left_out_by_hospitals(const roles::WriteSet& step,
                                                                                   const clinical::Standings& chosen) const;
   [[nodiscard]] std::map<std::size_t, clinical::Texts> dangers(const roles::WriteSet& step, const clinical::DisclosureJudge& judge) const;
   void lift_former_repeats(roles::WriteSet& step, const Repeats& found, bool has_all_records, Time now) const;
   [[nodiscard]] bool is_read(std::size_t source) const;
 
-  PatientSummary summary_;
-  clinical::ChartFacts facts_;  // of that chart
+  JudgedRecords judged_;
   std::vector<TransactionHash> first_versions_;
 };
 

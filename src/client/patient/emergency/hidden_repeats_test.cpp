@@ -5,6 +5,7 @@
 #include "client/patient/sync/hiding_upkeep.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "test/consenting_wallet.h"
+#include "test/counting_tables.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -42,6 +43,7 @@ struct HidingWallet : ConsentingWallet {
     return must(record_at(view(), {at, made.place}));
   }
   PatientSummary summary() { return summary_of(view(), {}, Language::english, Sharing::now); }
+  RepeatFinder finder() { return {view(), {}, Language::english, Sharing::now}; }
   std::size_t index_of(const HeldRecord& record) {
     const std::vector<HeldRecord> all = summary().records;
     return static_cast<std::size_t>(std::ranges::find(all, record.htxm(), &HeldRecord::htxm) - all.begin());
@@ -49,8 +51,8 @@ struct HidingWallet : ConsentingWallet {
   bool upkeep(bool has_all_records = true) {
     bool has_room = false;
     change([&](WriteSet& one) {
-      has_room = RepeatFinder(one, summary()).hide_repeats(one, has_all_records, Sharing::now) &&
-                 note_outdated_entries(one, summary(), has_all_records, Sharing::now);
+      has_room =
+          finder().hide_repeats(one, has_all_records, Sharing::now) && note_outdated_entries(one, summary(), has_all_records, Sharing::now);
     });
     return has_room;
   }
@@ -111,7 +113,7 @@ TEST_F(HidingWallet, a_ticked_repeat_opens_its_names_until_it_is_hidden) {
   const HeldRecord first = stored(hospital_id, medicine("Sertraline")), second = stored(other_id, medicine("Sertraline"));
   stored(hospital_id, medicine("Sertraline"));
   hides(first);
-  EXPECT_EQ(repeated_names(view(), summary(), second.htxm()), clinical::Texts{"Sertraline"});
+  EXPECT_EQ(repeated_names(view(), finder(), second.htxm()), clinical::Texts{"Sertraline"});
   ASSERT_TRUE(step([&](WriteSet& one) { return show_in_emergencies(one, second, Sharing::now); }));
   upkeep();
   EXPECT_EQ(rows().size(), 1U) << "its own hospital does not know of that tick";
@@ -156,8 +158,7 @@ TEST_F(HidingWallet, a_repeat_stays_hidden_while_its_cause_cannot_be_read) {
   });
   upkeep(false);
   EXPECT_TRUE(is_excluded(view(), other_id, renewal.htxm())) << "on a device that is behind";
-  first.erased.emplace();
-  first.erased->signature = sign(world.ppub, world.hospital.signing, Purpose{}, {}, world.rng);
+  first.erased = sign_erasure(world.ppub, world.hospital.signing, first.htxm(), Sharing::now, "asked for", world.rng);
   change([&](WriteSet& one) {
     one.put(held_records, first.name(), first);
     one.put(records_by_hash, first.htxm(), first.name());
@@ -175,7 +176,7 @@ TEST_F(HidingWallet, repeats_leave_the_patient_half_of_a_days_choices) {
   EXPECT_FALSE(upkeep());
   EXPECT_EQ(exclusions_to_tell(view(), other_id).size(), Exclusion::most_daily / 2);
   WriteSet next_day = view();
-  EXPECT_TRUE(RepeatFinder(next_day, summary()).hide_repeats(next_day, true, Sharing::now + 86'400'000));
+  EXPECT_TRUE(finder().hide_repeats(next_day, true, Sharing::now + 86'400'000));
   EXPECT_EQ(excluded_records(next_day).size(), batches);
 }
 
@@ -184,11 +185,11 @@ TEST_F(HidingWallet, the_earliest_record_that_keeps_a_name_open_is_offered) {
   stored(other_id, medicine("Sertraline"));
   const HeldRecord target = stored(hospital_id, both(medicine("Sertraline"), medicine("Lithium")));
   hides(target);
-  const RepeatFinder finder(view(), summary());
-  EXPECT_EQ(finder.open_records(view(), index_of(target)), (std::map<std::size_t, clinical::Texts>{{index_of(earliest), {"Sertraline"}}}));
-  EXPECT_EQ(finder.hidden_medicines(view(), {index_of(target)}), clinical::Texts{"Lithium"});
+  EXPECT_EQ(finder().open_records(view(), index_of(target)),
+            (std::map<std::size_t, clinical::Texts>{{index_of(earliest), {"Sertraline"}}}));
+  EXPECT_EQ(finder().hidden_medicines(view(), {index_of(target)}), clinical::Texts{"Lithium"});
   hides(earliest);
-  EXPECT_TRUE(finder.open_records(view(), index_of(target)).empty());
+  EXPECT_TRUE(finder().open_records(view(), index_of(target)).empty());
   EXPECT_EQ(excluded_records(view()).size(), 3U);
 }
 
@@ -253,23 +254,6 @@ TEST_F(HidingWallet, the_stop_key_goes_out_once_and_again_after_a_restore) {
   EXPECT_EQ(stop_keys_due(view()), (Due{{hospital_id, true}}));
 }
 
-// Counts the rows that a step reads.
-class CountedWalletRows : public Tables {
- public:
-  explicit CountedWalletRows(const Tables& rows) : rows_(rows) {}
-  [[nodiscard]] std::optional<SecretBytes> get(TableId table, ByteView key) const override {
-    ++count;
-    return rows_.get(table, key);
-  }
-  void for_each_from(TableId table, ByteView first, const Visit& visit) const override {
-    rows_.for_each_from(table, first, [&](ByteView key, ByteView value) { return ++count > 0 && visit(key, value); });
-  }
-  mutable std::size_t count = 0;
-
- private:
-  const Tables& rows_;
-};
-
 TEST_F(HidingWallet, each_record_is_judged_once_and_a_quiet_round_reads_a_few_rows) {
   const auto judges = [&] {
     UnjudgedRecords news = unjudged_records(view());
@@ -281,9 +265,9 @@ TEST_F(HidingWallet, each_record_is_judged_once_and_a_quiet_round_reads_a_few_ro
     while (batches < records) stored(hospital_id, "{}");
     compares(hospital_id, records);
     judges();
-    const CountedWalletRows counted(tables);
+    const CountingTables counted(tables);
     EXPECT_TRUE(unjudged_records(WriteSet(counted)).records.empty());
-    return counted.count;
+    return counted.reads();
   };
   const std::size_t few = quiet_rows(10);
   EXPECT_EQ(quiet_rows(100), few);

@@ -166,11 +166,16 @@ void choose_target(roles::WriteSet& step, const ExclusionTarget& target, bool is
   pat::choose_exclusion(step, target.hospital, target.subject, is_excluded, wall_clock());
 }
 
+RepeatFinder repeat_finder(Wallet& wallet, std::vector<Message>& troubles) {
+  LongRecords long_records = fetch_long_records(wallet, troubles);
+  return {wallet.step(), std::move(long_records), wallet.language(), wall_clock()};
+}
+
 HidingEffects effects_of(Wallet& wallet, const ExclusionTarget& target, std::vector<Message>& troubles) {
-  const auto summary = shown_summary(wallet, fetch_long_records(wallet, troubles));
+  const RepeatFinder finder = repeat_finder(wallet, troubles);
   roles::WriteSet step = wallet.step();  // which is dropped
   choose_target(step, target, true);
-  return effects_of_hiding(wallet, *summary, std::move(step), target.record ? std::optional(target.subject) : std::nullopt);
+  return effects_of_hiding(wallet, finder, std::move(step), target.record ? std::optional(target.subject) : std::nullopt);
 }
 
 // The choice is on disk first. What hospitals and MED do not take now, the next sync brings them.
@@ -233,7 +238,7 @@ Result<clinical::Texts> show_record(Wallet& wallet, roles::WriteSet& step, const
   const std::set<TransactionHash> hidden = pat::hidden_by_patient(step);
   if (hidden.empty() || hidden.contains(target.record->htxm())) return {};
   std::vector<Message> unfetched;  // Sending the choice reports an outage.
-  const auto names = repeated_names(step, *shown_summary(wallet, fetch_long_records(wallet, unfetched)), target.subject);
+  const auto names = repeated_names(step, repeat_finder(wallet, unfetched), target.subject);
   if (!names && !was_repeat) return {};
   if (const auto shown = pat::show_in_emergencies(step, *target.record, wall_clock()); !shown)
     return failure("nothing was changed"_t, shown.error());

@@ -4,7 +4,6 @@
 #include <map>
 #include <set>
 
-#include "client/patient/emergency/hidden_repeats.h"
 #include "client/patient/records/own_records.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/show/presentation.h"
@@ -33,13 +32,15 @@ std::string repeat_in_words(const Wallet& wallet, const RepeatRow& row) {
   clinical::Texts sentences{row.names.empty() ? wallet.say("It belongs to something that you have hidden."_t)
                                               : wallet.say("It names {0}, which you have hidden."_t, {format.list(row.names)})};
   if (row.state == decltype(row.state)("hidden")) {
-    sentences.push_back(wallet.say(row.is_confirmed ? "It is hidden too."_t : "Its hospital has not confirmed yet that it is hidden too."_t));
+    sentences.push_back(
+        wallet.say(row.is_confirmed ? "It is hidden too."_t : "Its hospital has not confirmed yet that it is hidden too."_t));
     return clinical::joined(sentences, " ");
   }
   if (!row.dangers.empty())
     sentences.push_back(wallet.say("If you hide it, doctors will also miss what it says about {0}."_t, {format.list(row.dangers)}));
-  sentences.push_back(wallet.say(row.state == decltype(row.state)("visible") ? "Until you decide, doctors can see it in an emergency."_t
-                                                                             : "Until you decide, doctors do not see it in an emergency."_t));
+  sentences.push_back(wallet.say(row.state == decltype(row.state)("visible")
+                                     ? "Until you decide, doctors can see it in an emergency."_t
+                                     : "Until you decide, doctors do not see it in an emergency."_t));
   return clinical::joined(sentences, " ");
 }
 
@@ -61,7 +62,8 @@ void add_repeat_sentences(const clinical::Formatter& format, const clinical::Tex
   if (const std::string titles = titles_of_repeats(format, found.new_repeats, false); !titles.empty())
     found.effects.push_back(format.say("These records repeat it, and will be hidden too: {0}."_t, {titles}));
   if (const std::string titles = titles_of_repeats(format, found.new_repeats, true); !titles.empty())
-    found.effects.push_back(format.say("These records repeat it, but doctors may need them, so you will be asked about each: {0}."_t, {titles}));
+    found.effects.push_back(
+        format.say("These records repeat it, but doctors may need them, so you will be asked about each: {0}."_t, {titles}));
   for (const OpenRecordRow& row : found.open_records) {
     found.effects.push_back(format.say("Doctors will still see {0}, unless you also hide “{1}” ({2})."_t,
                                        {one_line(format.list(row.names)), row.title, row.record}));
@@ -74,7 +76,9 @@ std::vector<std::string> hospitals_to_ask_about(const roles::WriteSet& step) {
   if (pat::tells_for_emergencies(step)) return all;
   const std::set<TransactionHash> hidden = pat::hidden_by_patient(step);
   for (const Identity& hospital : pat::visited(step)) {
-    const auto is_elsewhere = [&](const TransactionHash& htxm) { return step.get(pat::records_by_hash, htxm).value().hospital != hospital; };
+    const auto is_elsewhere = [&](const TransactionHash& htxm) {
+      return step.get(pat::records_by_hash, htxm).value().hospital != hospital;
+    };
     if (!pat::is_excluded(step, hospital, roles::subject_of(hospital)) && std::ranges::any_of(hidden, is_elsewhere))
       all.push_back(short_name(hospital));
   }
@@ -112,8 +116,9 @@ std::vector<RepeatRow> repeat_rows(const roles::WriteSet& step, const CurrentRec
     if ((!is_hidden && !stored) || causes.contains(first)) continue;
     const pat::FoundRepeat found = stored.value_or(pat::FoundRepeat{});
     const auto cause = found.cause ? causes.find(*found.cause) : causes.end();
-    RepeatRow& row = all.emplace_back(RepeatRow{short_name(record.name().hospital), to_string(record.name()), title_after_day(record.notice),
-                                                cause == causes.end() ? "" : cause->second, shown_names(found.names), shown_names(found.dangers)});
+    RepeatRow& row =
+        all.emplace_back(RepeatRow{short_name(record.name().hospital), to_string(record.name()), title_after_day(record.notice),
+                                   cause == causes.end() ? "" : cause->second, shown_names(found.names), shown_names(found.dangers)});
     if (!is_hidden && found.is_left_out) row.state = "left_out";
     if (!is_hidden && !found.is_left_out) row.state = "visible";
     row.needs_answer = !is_hidden && found.needs_answer;
@@ -133,17 +138,18 @@ void say_repeats(const Wallet& wallet, std::span<const RepeatRow> rows, Report& 
   }
 }
 
-std::optional<clinical::Texts> repeated_names(const roles::WriteSet& step, const PatientSummary& summary, const TransactionHash& first_version) {
-  for (const auto& [i, repeat] : RepeatFinder(step, summary).repeats(step)) {
-    if (is_version_of(step, summary.records[i], first_version)) return shown_names(repeat.names);
+std::optional<clinical::Texts> repeated_names(const roles::WriteSet& step, const RepeatFinder& finder,
+                                              const TransactionHash& first_version) {
+  for (const auto& [i, repeat] : finder.repeats(step)) {
+    if (is_version_of(step, finder.summary().records[i], first_version)) return shown_names(repeat.names);
   }
   return std::nullopt;
 }
 
-[[gnu::noinline]] HidingEffects effects_of_hiding(const Wallet& wallet, const PatientSummary& summary, roles::WriteSet after,
+[[gnu::noinline]] HidingEffects effects_of_hiding(const Wallet& wallet, const RepeatFinder& finder, roles::WriteSet after,
                                                   const std::optional<TransactionHash>& first_version) {
   const roles::WriteSet before = wallet.step();
-  const RepeatFinder finder(after, summary);
+  const PatientSummary& summary = finder.summary();
   std::ignore = finder.hide_repeats(after, true, wall_clock());  // A repeat without room is listed as one that is not hidden.
   const auto chart = [&](const roles::WriteSet& step) {
     return for_choosing(step, summary_of(step, summary.long_records, wallet.language(), wall_clock(), pat::excluded_records(step))).chart;
@@ -161,7 +167,8 @@ std::optional<clinical::Texts> repeated_names(const roles::WriteSet& step, const
   for (std::size_t i = 0; i < summary.records.size(); ++i) {
     const pat::HeldRecord& record = summary.records[i];
     const bool is_new = is_hidden.contains(record.htxm()) && !was_hidden.contains(record.htxm());
-    if (summary.chart.sources[i].feeds_chart() && (first_version ? is_version_of(after, record, *first_version) : is_new)) targets.insert(i);
+    if (summary.chart.sources[i].feeds_chart() && (first_version ? is_version_of(after, record, *first_version) : is_new))
+      targets.insert(i);
   }
   if (first_version && !targets.empty()) {
     for (auto& [i, names] : finder.open_records(after, *targets.begin()))

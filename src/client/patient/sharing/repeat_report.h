@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/patient/records/patient_summary.h"
+#include "client/patient/emergency/hidden_repeats.h"
 
 namespace caduceus {
 
@@ -31,7 +31,7 @@ using CurrentRecords = std::vector<std::pair<TransactionHash, roles::patient::He
 void say_repeats(const Wallet& wallet, std::span<const RepeatRow> rows, Report& report);
 
 // Returns the hidden names of the record with this first version, or nothing if it is no repeat.
-[[nodiscard]] std::optional<clinical::Texts> repeated_names(const roles::WriteSet& step, const PatientSummary& summary,
+[[nodiscard]] std::optional<clinical::Texts> repeated_names(const roles::WriteSet& step, const RepeatFinder& finder,
                                                             const TransactionHash& first_version);
 
 // Names a record that emergencies show, and that keeps some names of a hidden one open.
@@ -49,8 +49,8 @@ struct HidingEffects {
   CADUCEUS_KEYS(HidingEffects, effects, new_repeats, open_records, other_hospitals);
 };
 // Compares emergencies as they are with what they would be after the step, in which the patient hides a hospital or the record with this
-// first version. REQUIRES: the summary leaves out no record.
-[[nodiscard]] HidingEffects effects_of_hiding(const Wallet& wallet, const PatientSummary& summary, roles::WriteSet after,
+// first version.
+[[nodiscard]] HidingEffects effects_of_hiding(const Wallet& wallet, const RepeatFinder& finder, roles::WriteSet after,
                                               const std::optional<TransactionHash>& first_version);
 
 }  // namespace caduceus

@@ -43,8 +43,24 @@ bool may_lack_records(const roles::WriteSet& step) {
 }
 
 bool has_unfetched_source(const clinical::Chart& chart) {
-  return std::ranges::any_of(chart.sources,
-                             [](const clinical::Source& one) { return one.feeds_chart() && one.content == clinical::Content::not_fetched; });
+  return std::ranges::any_of(
+      chart.sources, [](const clinical::Source& one) { return one.feeds_chart() && one.content == clinical::Content::not_fetched; });
+}
+
+// Returns whether nothing is left to do.
+bool choose_from_chart(Wallet& wallet, roles::WriteSet& step, bool hides, Time now) {
+  std::vector<Message> unfetched;  // The comparison with a hospital reports its outage.
+  LongRecords long_records = fetch_long_records(wallet, unfetched);
+  const auto has_all_records = [&](const PatientSummary& summary) {
+    return !may_lack_records(step) && !has_unfetched_source(summary.chart);
+  };
+  const auto mark = [&](const PatientSummary& summary) {
+    return note_outdated_entries(step, summary, has_all_records(summary), now) && has_all_records(summary);
+  };
+  if (!hides) return mark(*shown_summary(wallet, std::move(long_records)));
+  const RepeatFinder finder(step, std::move(long_records), wallet.language(), now);
+  const bool has_room = finder.hide_repeats(step, has_all_records(finder.summary()), now);
+  return mark(finder.summary()) && has_room;
 }
 
 }  // namespace
@@ -91,15 +107,8 @@ Result<bool> update_hiding(Wallet& wallet, bool takes_all) {
   const Bytes32 before = hiding_choices(step);
   const Time now = wall_clock();
   const bool hides = has_choices && (step.has_under(pat::found_repeats, {}) || !pat::excluded_records(step).empty());
-  bool is_finished = true;
-  if (hides || (can_mark && may_change_marks(step, news.records, now))) {
-    std::vector<Message> unfetched;  // The comparison with a hospital reports its outage.
-    const auto summary = shown_summary(wallet, fetch_long_records(wallet, unfetched));
-    const bool has_all_records = !may_lack_records(step) && !has_unfetched_source(summary->chart);
-    const bool has_hidden_all = !hides || RepeatFinder(step, *summary).hide_repeats(step, has_all_records, now);
-    const bool has_marked_all = !can_mark || note_outdated_entries(step, *summary, has_all_records, now);
-    is_finished = has_all_records && has_hidden_all && has_marked_all;
-  }
+  const bool needs_chart = hides || (can_mark && may_change_marks(step, news.records, now));
+  const bool is_finished = !needs_chart || choose_from_chart(wallet, step, hides, now);
   const bool has_chosen = hiding_choices(step) != before;
   note_judged(step, std::move(news), !is_finished);
   TRY_VOID(wallet.commit(step));
