@@ -159,7 +159,9 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
     <section class="year exclusions">
       <MayBeMissed hospitals={report.still_hidden_at} />
       {report.exclusions.length > 0 && <p>{report.warning}</p>}
-      {report.exclusions.length + report.repeats.length + report.still_hidden_at.length === 0 && <p class="quiet">{say("no_exclusions")}</p>}
+      {report.exclusions.length + report.repeats.length + report.still_hidden_at.length === 0 && (
+        <p class="quiet">{say("no_exclusions")}</p>
+      )}
       <ul class="entries">
         {report.exclusions.map((one) => (
           <li key={one.record || one.hospital}>

@@ -130,7 +130,8 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
   output.repeats = repeat_rows(step, current);
   say_repeats(wallet, output.repeats, report);
   output.tells_hospitals = pat::tells_for_emergencies(step);
-  if (output.tells_hospitals) report.say(wallet.say("Your hospitals have codes of what you have hidden, and hide new records that repeat it."_t));
+  if (output.tells_hospitals)
+    report.say(wallet.say("Your hospitals have codes of what you have hidden, and hide new records that repeat it."_t));
   for (const Identity& hospital : pat::visited(step)) {
     if (!still_hiding.contains(hospital)) continue;
     output.still_hidden_at.push_back(short_name(hospital));
@@ -138,7 +139,8 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
         "{0} may still hide records that you have stopped hiding, until this app has reached it. Keep the app open, or open it again soon."_t,
         {wallet.display_name(hospital)}));
   }
-  if (rows.empty() && output.repeats.empty() && output.still_hidden_at.empty()) report.say(wallet.say("Nothing is excluded from emergencies."_t));
+  if (rows.empty() && output.repeats.empty() && output.still_hidden_at.empty())
+    report.say(wallet.say("Nothing is excluded from emergencies."_t));
   return output;
 }
 
@@ -207,7 +209,8 @@ Result<void> agree_to_hide_repeat(roles::WriteSet& step, const ExclusionTarget& 
   const bool is_own_choice = pat::hidden_by_patient(step).contains(target.record->htxm());
   if (is_own_choice || !step.get(pat::found_repeats, target.subject))
     return failure("{0} is not listed as a repeat: exclude it without --as-repeat"_t, {to_string(target.record->name())});
-  if (const auto agreed = pat::agree_to_hide(step, *target.record, wall_clock()); !agreed) return failure("nothing was changed"_t, agreed.error());
+  if (const auto agreed = pat::agree_to_hide(step, *target.record, wall_clock()); !agreed)
+    return failure("nothing was changed"_t, agreed.error());
   return {};
 }
 
@@ -258,10 +261,12 @@ Result<Reported<ExclusionsOutput>> include(Wallet& wallet, const IncludeInput& i
   } else if (target) {
     choose_target(step, *target, false);
   }
-  if (pat::tells_for_emergencies(step) && (input.stops_telling || pat::hidden_by_patient(step).empty())) pat::tell_for_emergencies(step, false);
+  if (pat::tells_for_emergencies(step) && (input.stops_telling || pat::hidden_by_patient(step).empty()))
+    pat::tell_for_emergencies(step, false);
   TRY(Reported<ExclusionsOutput> report, carry_out(wallet, step));
   if (target && target->record && pat::hidden_by_patient(wallet.step()).contains(target->record->htxm())) {
-    report.troubles.push_back(Message("{0} stays excluded, since its hospital is: include the hospital"_t, {to_string(target->record->name())}));
+    report.troubles.push_back(
+        Message("{0} stays excluded, since its hospital is: include the hospital"_t, {to_string(target->record->name())}));
   }
   if (!opened.empty()) {
     report.say(wallet.say("Doctors can now see this in an emergency, also in other records: {0}."_t,

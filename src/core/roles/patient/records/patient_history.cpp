@@ -158,7 +158,8 @@ std::vector<Exclusion> exclusions_to_tell(const WriteSet& step, const Identity& 
   for (const HeldExclusion& one : all) {
     if (keeps_records_of(step, hospital, one.hospital)) untold.push_back(one.exclusion);
   }
-  sort_by(untold, [&](const Exclusion& one) { return std::pair(!is_about_emergencies(step, one), is_hidden_as_repeat(step, one.subject)); });
+  sort_by(untold,
+          [&](const Exclusion& one) { return std::pair(!is_about_emergencies(step, one), is_hidden_as_repeat(step, one.subject)); });
   return untold;
 }
 
