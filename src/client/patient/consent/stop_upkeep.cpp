@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "client/operation/chart_report.h"
 #include "client/patient/consent/consent_upkeep.h"
 #include "client/patient/records/record_readings.h"
 #include "core/clinical/merge/stops.h"
