@@ -10,6 +10,7 @@
 #include "client/patient/session/own_entry.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/patient/account/patient_succession.h"
+#include "core/roles/patient/consent/shared_records.h"
 #include "core/roles/patient/consent/sharing_choices.h"
 #include "core/roles/patient/records/record_queue.h"
 
@@ -120,7 +121,11 @@ void take_back_moved_copies(roles::WriteSet& step, const JudgedRecords& judged, 
     step.for_each_under(pat::records_by_hash, half,
                         [&](const TransactionHash& htxm, const pat::RecordName& /*name*/) { moved.insert(htxm); });
   std::vector<TransactionHash> kept = records_kept_from(step, judged, reader);
-  std::erase_if(kept, [&](const TransactionHash& htxm) { return !moved.contains(htxm); });
+  const pat::SharedRecords shared = pat::shared_records(step, given);
+  std::erase_if(kept, [&](const TransactionHash& htxm) {
+    const auto found = shared.find(step.get(pat::records_by_hash, htxm).value());
+    return !moved.contains(htxm) || (found != shared.end() && found->second.state == pat::SharedState::chosen);
+  });
   for (const pat::GrantView& grant : given) {
     const auto withheld = grant.topics() != 0 ? pat::withheld_by(step, grant) : std::nullopt;
     if (!withheld) continue;

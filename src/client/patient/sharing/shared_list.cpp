@@ -1,5 +1,6 @@
 // caduceus patient shared, take-back: the single records of a consent (docs/protocol.md §17).
 #include "client/patient/consent/consent_upkeep.h"
+#include "client/patient/consent/name_upkeep.h"
 #include "client/patient/consent/patient_proposal.h"
 #include "client/patient/records/record_pages.h"
 #include "client/patient/session/devices.h"
@@ -213,6 +214,7 @@ Result<Reported<TakenBackRecords>> take_records_back(Wallet& wallet, const TakeB
   TRY_VOID(check_take_back(wallet, step, reader, input.may_lack_updates, report.troubles));
   TRY_VOID(wallet.commit(step));
   const bool is_confirmed = tell_sharing_choices(wallet, hospitals, report.troubles);
+  look_after_name_lists(wallet, report.troubles);
   share_changes(wallet);
   if (!is_confirmed) return failure(joined_messages(report.troubles, " "));
   check_coverage(wallet, report.troubles);
