@@ -108,7 +108,7 @@ std::vector<std::optional<clinical::RecordFacts::Names>> tagged_names(const Writ
     const FileRecord& record = file.records()[i];
     if (tags.awaits_search(record, matches)) all[i].reset();
     if (!all[i] || !matches.contains(record.place)) continue;
-    for (const NameMatch& one : matches.at(record.place).found.items) {
+    for (const MatchedName& one : matches.at(record.place).found.items) {
       if (tags.applies(one.tag, record.place)) all[i]->items.push_back(one.name);
     }
     std::ranges::sort(all[i]->items);
@@ -133,7 +133,7 @@ NameSearch::NameSearch(const WriteSet& step, const PatientFile& file) {
 }
 
 void NameSearch::search_next(const clinical::RecordFacts& facts, std::string_view words) {
-  std::set<NameMatch>& found = found_[pending_.back()];
+  std::set<MatchedName>& found = found_[pending_.back()];
   pending_.pop_back();
   const auto test = [&](NameTagKind kind, std::string_view tagged, std::string_view name) {
     if (const NameTag tag = name_tag(key_, kind, tagged); tags_.contains(tag)) found.insert({tag, {std::string(name)}});

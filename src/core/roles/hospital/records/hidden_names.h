@@ -56,7 +56,7 @@ class NameSearch {
   std::set<NameTag> tags_;
   std::vector<Bytes32> lists_;
   std::vector<std::size_t> pending_;
-  std::map<std::size_t, std::set<NameMatch>> found_;
+  std::map<std::size_t, std::set<MatchedName>> found_;
 };
 
 }  // namespace caduceus::roles

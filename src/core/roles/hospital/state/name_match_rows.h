@@ -8,17 +8,17 @@
 
 namespace caduceus::roles {
 
-struct NameMatch {
+struct MatchedName {
   NameTag tag{};
   clinical::RecordFacts::Name name{};
 
   static auto fields(auto& self, auto visit) { return visit(self.tag, self.name); }
-  friend auto operator<=>(const NameMatch&, const NameMatch&) = default;
+  friend auto operator<=>(const MatchedName&, const MatchedName&) = default;
 };
 
 struct NameMatches {
   List<Bytes32, most_name_lists> searched{};  // a hash of the tags of each list
-  List<NameMatch, UINT32_MAX> found{};
+  List<MatchedName, UINT32_MAX> found{};
 
   static auto fields(auto& self, auto visit) { return visit(self.searched, self.found); }
 };
