@@ -16,7 +16,6 @@ for (const net of [released, today]) net.clockOffset = 1000 * Number(process.env
 // A directory that today's program has opened stays with it.
 const [oldDoctor, newDoctor] = ['dr-garcia', 'dr-okafor'];
 const now = () => ({ authoredOn: new Date(Date.now() + today.clockOffset).toISOString() });
-const withRecords = (grants) => grants.filter(({ records }) => records.length > 0);
 /** Ida gives a consent before the upgrade. */
 let ida;
 
@@ -109,8 +108,11 @@ async function anOldAgentGetsTheAppsMark() {
   await today.send('h1', medicine(who, 'Warfarin'));
   await today.untilAppHas(who, 1);
   const grants = await consent(released, oldDoctor, who.wallet, { wallet: today });
-  assert.deepEqual([grants.length, withRecords(grants).length], [2, 1]);
-  await fetchAll(released, oldDoctor, withRecords(grants));
+  assert.deepEqual(
+    grants.map(({ records }) => records.length),
+    [1, 0],
+  );
+  await fetchAll(released, oldDoctor, grants);
   const hasMark = async () => isMarked(await released.untilChartHas(who, oldDoctor, { medicines: ['Warfarin'] }), 'Warfarin');
   assert.equal(await hasMark(), false);
   await today.send('h2', { ...stopped(who, 'Warfarin', 'brain bleed'), ...now() });

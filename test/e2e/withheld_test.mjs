@@ -16,17 +16,11 @@ const net = new PrivateCare(forTest('withheld'));
 const [lee, chen, garcia, okafor] = ['dr-lee', 'dr-chen', 'dr-garcia', 'dr-okafor'];
 const follow = (doctor, who, ...more) => consent(net, doctor, who.wallet, { options: ['--follow', ...more] });
 const followedAt = (grants) => grants.flatMap(({ follows, hospital }) => (follows.length > 0 ? hospital.match(/h\d/) : [])).sort();
+const today = () => ({ authoredOn: new Date().toISOString() });
 const again = (who, text) => diagnosis(who, text, { id: `${who.number}-again` });
 
 /** Gives a consent for existing records, which the doctor fetches. */
-async function shareExisting(doctor, who) {
-  const grants = await consent(net, doctor, who.wallet);
-  await fetchAll(
-    net,
-    doctor,
-    grants.filter(({ records }) => records.length > 0),
-  );
-}
+const shareExisting = async (doctor, who) => fetchAll(net, doctor, await consent(net, doctor, who.wallet));
 
 /** A doctor writes one record that has all of these resources. */
 async function writeVisit(doctor, who, ...resources) {
@@ -59,7 +53,7 @@ async function aRenewalIsUntickedWithItsReason() {
   const who = await withHiv('Finn');
   await net.send('h1', renewal(who, 'Dolutegravir'));
   const number = (await net.untilAppHas(who, 4)).at(-1);
-  const row = (await net.app(who, 'proposal', '--topics', 'summary')).records.find(({ record }) => record === number);
+  const row = (await net.app(who, 'proposal', '--all', '--topics', 'summary')).records.find(({ record }) => record === number);
   assert.equal(row.proposed, false);
   assert.match(row.note, /dolutegravir/i);
   await follow(garcia, who);
@@ -74,7 +68,7 @@ async function theAppAndTheHospitalAgree() {
   const who = await withHiv('Frida');
   await follow(garcia, who);
   await writeVisit(lee, who, diagnosis(who, 'Knee sprain'), diagnosis(who, 'HIV infection'));
-  await net.send('h1', medicine(who, 'Naproxen', { reasonCode: [{ text: 'Knee sprain' }], authoredOn: new Date().toISOString() }));
+  await net.send('h1', medicine(who, 'Naproxen', { reasonCode: [{ text: 'Knee sprain' }], ...today() }));
   await net.untilAppHas(who, 5);
   await follow(okafor, who);
   for (const doctor of [garcia, okafor]) await net.untilChartHas(who, doctor, { medicines: ['Naproxen'], problems: [] }, hiv);
@@ -99,7 +93,6 @@ async function onlyANewAllergyPasses() {
 // Other hospitals
 
 const opioids = /opioid|methadone/i;
-const today = () => ({ authoredOn: new Date().toISOString() });
 
 async function withTwoHospitals(given) {
   const who = await net.admit(given, 'h1', 'h2');
