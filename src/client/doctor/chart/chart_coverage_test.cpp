@@ -36,6 +36,20 @@ TEST_F(ChartCoverage, a_following_chart_that_lacks_nothing_is_complete_and_silen
   EXPECT_EQ(summary.sources.hospitals.at(0).text, "Up to date at 2026-03-20 12:00:00 UTC. New records are added for: allergies.");
 }
 
+TEST_F(ChartCoverage, missing_care_is_a_warning_for_ninety_days_and_is_still_named_afterwards) {
+  follow("h1");
+  const auto after_days = [&](std::uint64_t days) {
+    const Time until(march(20).value() - (days * 86'400'000));
+    basis.notes[{Role::hospital, {"h1"}, 1}] = {.absent_from = Time(1), .absent_until = until};
+    return said();
+  };
+  const ChartSummary recent = after_days(89), old = after_days(90);
+  EXPECT_TRUE(recent.sources.alert);
+  EXPECT_FALSE(old.sources.alert);
+  EXPECT_FALSE(recent.is_complete || old.is_complete);
+  EXPECT_EQ(old.sources.line.find("up to date"), std::string::npos);
+}
+
 TEST_F(ChartCoverage, the_earliest_cutoff_decides_and_counts_later_records) {
   fix("h1", 8);
   fix("h2", 3);
