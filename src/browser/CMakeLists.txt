@@ -90,6 +90,7 @@ wallet_unit(core clinical
     text/units read/common_tests lines/test_identity lines/series show/graph_points
     merge/patient_statements read/person show/presentation merge/record_findings show/record_heading show/record_view merge/source_state
     text/base64 text/charset text/frozen_charset text/code_status read/mentions show/plain_names select/search select/proposal
+    select/chart_facts select/disclosure select/ingredients select/record_facts
     read/security_labels read/resources read/result_entries text/terminology read/topics merge/updates text/value merge/versions)
 
 add_executable(linked)
