@@ -69,7 +69,7 @@ wallet_unit(core chains
   core/roles/ access_log author_request people/desk_code people/directory people/directory_excerpt people/endpoints emergency/exclusion
     grant_messages health_link emergency/index_entries letter emergency/lookup mailbox people/newcomer outbox people/profession
     records/record_origin records/record_status replica people/representation emergency/scan_codes sealed_backup storage/tables
-    emergency/vault_slots
+    emergency/vault_slots name_tags
   core/roles/messages/ mail records audit consent emergency lifecycle envelopes
   core/roles/patient/ session/patient records/lost_records audit/patient_news audit/patient_access_list audit/patient_accesses
     consent/patient_grants records/patient_history emergency/patient_index patient_letters records/patient_records
