@@ -6,7 +6,8 @@ import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Button, Card, Details, Dialog, Form, Loading, Notice, OutageNotice, Select, Tick, Troubles } from "../parts/index.ts";
 import { addressOf } from "../route.ts";
-import { say, tell } from "../words/patient.ts";
+import { say, tell } from "../words/exclusions.ts";
+import { say as sayPatient, tell as tellPatient } from "../words/patient.ts";
 import { call, type Exclusion, type ExclusionTarget, type HeldRecord, nameOfRecord, useReport } from "./operations.ts";
 import { RecordLine, RepeatChoice, RepeatList, refresh } from "./repeats.tsx";
 import { UnwitnessedChoices } from "./unwitnessed.tsx";
@@ -38,7 +39,7 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
         send={say("exclude_confirm")}
         kind="danger"
         onSend={exclude}
-        beside={<Button onPress={onClose}>{say("exclude_cancel")}</Button>}
+        beside={<Button onPress={onClose}>{sayPatient("exclude_cancel")}</Button>}
       >
         <Notice tone="warning">{warning}</Notice>
         <Troubles of={rest} />
@@ -51,7 +52,7 @@ function ExcludeDialog({ title, target, warning, onClose }: DialogInput) {
         {report?.open_records.map(({ record, title: name }) => (
           <Tick
             key={record}
-            label={tell("also_hide", { title: name || say("untitled_record") })}
+            label={tell("also_hide", { title: name || sayPatient("untitled_record") })}
             isTicked={also.includes(record)}
             onTick={(isTicked) => setAlso(isTicked ? [...also, record] : also.filter((one) => one !== record))}
           />
@@ -84,7 +85,7 @@ function Confirmation({ of: exclusion }: { of: Exclusion }) {
         <p>{tell("exclusion_confirmed", { hospital: hospitalName(hospital) })}</p>
       ) : (
         <OutageNotice effect="choice">
-          <p>{tell("exclusion_waits", { hospital: hospitalName(hospital) })}</p>
+          <p>{tellPatient("exclusion_waits", { hospital: hospitalName(hospital) })}</p>
           {!hidesWholeHospital(exclusion) && <p>{tell("may_miss_hospital", { hospitals: hospitalName(hospital) })}</p>}
         </OutageNotice>
       )}
@@ -209,7 +210,7 @@ function HospitalExclusion({ hospitals, warning }: { hospitals: readonly string[
   };
   return (
     <Details summary={say("exclude_hospital")}>
-      <Form send={say("exclude_continue")} onSend={() => setAsking(true)}>
+      <Form send={sayPatient("exclude_continue")} onSend={() => setAsking(true)}>
         <Select label={say("which_hospital")} value={hospital} options={options} required onValue={setHospital} />
       </Form>
       {isAsking && (
