@@ -272,6 +272,25 @@ TEST_F(RecordCataloguesTest, ARepeatCannotBeReadByItsToken) {
   EXPECT_EQ(reason(read_by({{3, 1}}, {&repeat})), "record_unknown");
 }
 
+TEST_F(RecordCataloguesTest, AnEmergencyGetsAGapWhileTheAnalysisFails) {
+  const Keyslot keyslot = enrol(1);
+  name_keyslot(keyslot);
+  const roles::Exclusion hidden{old_[1], true, NodeClock::wall()};
+  get<roles::Done>(patient(), roles::sign_exclusion(ppub(), patient_->member.keys.signing, hospital().identity(), hidden, world().rng));
+  const EmergencyRequest unlock = guest_opening().request();
+  licences_.emplace(guest().identity(), unlock.licence);
+  const SecretKey token = roles::list_token(agreement_->factors(), keyslot_hash(keyslot));
+  auto query = showing(guest(), roles::EmergencyRight{unlock, roles::list_proof(token, unlock)});
+  EXPECT_EQ(list(guest(), query), "1.1 ");
+  before_opening_.set([] { return failure("the service does not answer"); });
+  keep({text(3)});
+  EXPECT_EQ(list(guest(), query), "");
+  EXPECT_EQ(page_.unreadable, 1U);
+  before_opening_.set({});
+  EXPECT_EQ(list(guest(), query), "2.1 ");
+  EXPECT_EQ(page_.unreadable, 0U);
+}
+
 TEST_F(RecordCataloguesTest, ABarEndsListsAndReadsAndOutlastsARestart) {
   const SupWorld::Member& member = patient_->member;
   const auto signed_bars = [&](const roles::Bars& bars) {

@@ -1,6 +1,8 @@
 // Tests what an emergency covers, as its doctor sees it.
 #include "core/roles/hospital/consent/emergency_cover.h"
 
+#include "core/roles/hospital/emergency/handed_reads.h"
+#include "core/roles/hospital/records/hidden_names.h"
 #include "test/catalogue_tables.h"
 #include "test/counting_tables.h"
 
@@ -86,6 +88,31 @@ TEST_F(EmergencyCoverTest, ARepeatThatTheWalletHasHiddenTakesItsStopAlong) {
   choose(methadone);
   write(taking("Methadone", "stopped", tag("ends", methadone)));
   EXPECT_EQ(readable(), "--");
+}
+
+TEST_F(EmergencyCoverTest, ANameThatIsHiddenElsewhereCountsAfterItsTag) {
+  write(taking("Methadone"));
+  const SecretKey key(Bytes32{9});
+  const TaggedName methadone{name_tag(key, NameTagKind::ingredient, "systemic|methadone"), RecordPlace{1, 1}};
+  ASSERT_TRUE(keep_hidden_names(step, patient, {std::nullopt, 1, {{methadone}}}, key.copy(), now));
+  write(taking("Methadone 40 mg"));
+  write(taking("Aspirin"));
+  EXPECT_EQ(readable(), "x-x");
+  EXPECT_EQ(gap(), 0U);
+}
+
+TEST_F(EmergencyCoverTest, AColleagueGetsNoMarkForARepeat) {
+  const auto lithium = write(taking("Lithium"));
+  write(taking("Lithium 400 mg"));
+  write(taking("Aspirin"));
+  unlock(HandoverChain{{9}, {}, {{licence.doctor}}});
+  const InitialFactors link{Secret<G1>(G1::generator()), Secret<G1>(G1::generator())};
+  const auto marks = [&] { return marks_for(step, {{licence, {}}, patient, {}, {{{2, 1}, {3, 1}}}, now}, view(), link).value().items; };
+  const Bytes32 true_mark = emergency_mark(emergency_token(Secret<Scalar>(), slots.at(0)), licence.doctor, now);
+  EXPECT_EQ(marks().at(0), true_mark);
+  ASSERT_TRUE(set_exclusion(step, patient, {lithium, true, now}) && analyse());
+  EXPECT_NE(marks().at(0), true_mark);
+  EXPECT_EQ(marks().at(1), true_mark);
 }
 
 TEST_F(EmergencyCoverTest, AStopPassesUntilEveryHospitalHasTheKey) {
