@@ -239,7 +239,7 @@ TEST_F(CataloguesTest, AnEmergencyEndsWithItsKeyslotItsLinkOrItsDay) {
   unlock();
   EXPECT_TRUE(ask()->tokens.items.at(0));
   EXPECT_EQ(states(), "x-");
-  EXPECT_EQ(bodies_read, 0U);
+  EXPECT_EQ(bodies_read, 2U) << "a patient who hides a record has the file analysed once";
   slots = {{5}};
   EXPECT_EQ(ask().error(), Reject::emergency_marks);
   unlock(HandoverChain{{}, {}, {{licence.doctor}}});
