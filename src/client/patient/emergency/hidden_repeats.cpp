@@ -4,7 +4,9 @@
 #include <span>
 
 #include "client/patient/consent/stop_upkeep.h"
+#include "core/clinical/read/mentions.h"
 #include "core/clinical/select/ingredients.h"
+#include "core/clinical/text/rtf.h"
 #include "core/roles/patient/consent/name_lists.h"
 #include "core/roles/patient/consent/sharing_choices.h"
 
@@ -68,6 +70,33 @@ bool RepeatFinder::is_read(std::size_t source) const {
   return one.feeds_chart() && one.content != clinical::Content::not_fetched && one.content != clinical::Content::notice;
 }
 
+// Returns the records that pass, although a version which they correct has a hidden name. A doctor can still read that version, and a
+// choice applies to all versions of a record.
+std::map<std::size_t, clinical::Disclosure> RepeatFinder::corrected_repeats(const roles::WriteSet& step, const clinical::Standings& chosen,
+                                                                            const clinical::DisclosureJudge& judge) const {
+  const std::vector<clinical::HiddenName> hidden = judge.hidden_names();
+  std::map<TransactionHash, std::size_t> passing;
+  for (std::size_t i = 0; i < first_versions_.size() && !hidden.empty(); ++i) {
+    if (is_read(i) && !chosen.contains(i) && !judge.verdict(i).is_repeat && !judge.verdict(i).is_for_safety)
+      passing.emplace(first_versions_[i], i);
+  }
+  std::map<std::size_t, clinical::Disclosure> all;
+  for (std::size_t i = 0; i < first_versions_.size(); ++i) {
+    clinical::AnalysedRecord old{summary().chart.sources[i], 0, clinical::has_readable_text(record(i).notice.media_type.value)};
+    if (old.source.feeds_chart() || !passing.contains(first_versions_[i])) continue;
+    old.source.status = clinical::RecordStatus::current;
+    const std::string words = words_of_record(old, summary().json_of(step, i), summary().chart.now);
+    for (const clinical::HiddenName& one : hidden) {
+      const std::string_view name =
+          one.kind == clinical::NameKind::medicine ? clinical::mentionable_substance(one.name.value) : std::string_view(one.name.value);
+      if (name.empty() || !clinical::has_whole_words(words, name)) continue;
+      all.try_emplace(passing.at(first_versions_[i]), clinical::Disclosure{.is_repeat = true, .cause = one.cause})
+          .first->second.names.push_back(one);
+    }
+  }
+  return all;
+}
+
 // Each hospital judges its own records alone, so it does not know that another one's record has opened a name.
 std::map<std::size_t, clinical::Disclosure> RepeatFinder::left_out_by_hospitals(const roles::WriteSet& step,
                                                                                 const clinical::Standings& chosen) const {
@@ -101,7 +130,11 @@ std::map<std::size_t, clinical::Texts> RepeatFinder::dangers(const roles::WriteS
   std::map<std::size_t, clinical::Texts> all;
   for (const clinical::Entry& entry : entries) {
     const auto found = mixed.find(entry.source);
-    if (found != mixed.end() && found->second.contains(static_cast<std::uint32_t>(entry.position))) all[entry.source].push_back(entry.name);
+    // A new allergy lets a repeat pass, unless the repeat is a correction.
+    const bool is_corrected_allergy =
+        entry.kind == clinical::Kind::allergy && !entry.is_denial && first_versions_[entry.source] != record(entry.source).htxm();
+    if (is_corrected_allergy || (found != mixed.end() && found->second.contains(static_cast<std::uint32_t>(entry.position))))
+      all[entry.source].push_back(entry.name);
   }
   for (const clinical::EntryUpdate& stop : stops_across_hospitals(summary())) {
     const std::size_t source = entries[stop.entry].source;
@@ -114,14 +147,24 @@ std::map<std::size_t, clinical::Texts> RepeatFinder::dangers(const roles::WriteS
 
 RepeatFinder::Repeats RepeatFinder::repeats(const roles::WriteSet& step) const {
   const clinical::Standings chosen = judged_.for_emergencies(step);
-  const clinical::DisclosureJudge judge = judged_.judge(chosen, clinical::JudgedFor::emergency);
-  const auto left_out = left_out_by_hospitals(step, chosen);
+  clinical::DisclosureJudge judge = judged_.judge(chosen, clinical::JudgedFor::emergency);
+  const auto corrected = corrected_repeats(step, chosen, judge);
+  auto left_out = left_out_by_hospitals(step, chosen);
+  clinical::Standings with_corrected = chosen;
+  for (const auto& [i, verdict] : corrected) {
+    with_corrected[i] = clinical::Standing::repeat;
+    const pat::RecordName first = step.get(pat::records_by_hash, first_versions_[i]).value_or(record(i).name());
+    const pat::RecordName cause = record(verdict.cause.value_or(i)).name();
+    if (cause.hospital == first.hospital && cause.place < first.place && looks_for_repeats(step, cause.hospital))
+      left_out.emplace(i, verdict);
+  }
+  if (!corrected.empty()) judge = judged_.judge(with_corrected, clinical::JudgedFor::emergency);
   auto lost = dangers(step, judge);
   Repeats all;
   for (std::size_t i = 0; i < first_versions_.size(); ++i) {
     const bool is_repeat = judge.verdict(i).is_repeat;
     if (!is_read(i) || judge.verdict(i).is_withheld || (!is_repeat && !left_out.contains(i))) continue;
-    const clinical::Disclosure& verdict = is_repeat ? judge.verdict(i) : left_out.at(i);
+    const clinical::Disclosure& verdict = corrected.contains(i) ? corrected.at(i) : is_repeat ? judge.verdict(i) : left_out.at(i);
     pat::FoundRepeat& one = all[i];
     one.names = stored_names(judged_.facts().shown(verdict.names));
     one.dangers = stored_names(lost[i]);

@@ -33,6 +33,9 @@ class RepeatFinder {
 
  private:
   [[nodiscard]] const roles::patient::HeldRecord& record(std::size_t i) const { return summary().records[i]; }
+  [[nodiscard]] std::map<std::size_t, clinical::Disclosure> corrected_repeats(const roles::WriteSet& step,
+                                                                              const clinical::Standings& chosen,
+                                                                              const clinical::DisclosureJudge& judge) const;
   [[nodiscard]] std::map<std::size_t, clinical::Disclosure> left_out_by_hospitals(const roles::WriteSet& step,
                                                                                   const clinical::Standings& chosen) const;
   [[nodiscard]] std::map<std::size_t, clinical::Texts> dangers(const roles::WriteSet& step, const clinical::DisclosureJudge& judge) const;

@@ -147,6 +147,20 @@ TEST_F(HidingWallet, a_mixed_repeat_waits_for_the_patient_and_so_does_its_correc
   EXPECT_EQ(std::ranges::count(rows(), true, &RepeatRow::needs_answer), 2);
 }
 
+TEST_F(HidingWallet, a_correction_that_drops_the_name_does_not_show_the_earlier_version) {
+  hides(stored(hospital_id, medicine("Sertraline")));
+  const HeldRecord renewal = stored(other_id, medicine("Sertraline"));
+  upkeep();
+  const HeldRecord corrected = stored(other_id, "{'resourceType':'Condition','code':{'text':'Knee sprain'}}", &renewal);
+  upkeep();
+  EXPECT_TRUE(is_excluded(view(), other_id, renewal.htxm()));
+  EXPECT_EQ(rows().at(0).names, clinical::Texts{"Sertraline"});
+  stored(other_id, "{'resourceType':'AllergyIntolerance','code':{'text':'Latex'}}", &corrected);
+  upkeep();
+  EXPECT_TRUE(rows().at(0).needs_answer && rows().at(0).state.text() == "visible");
+  EXPECT_EQ(rows().at(0).dangers, clinical::Texts{"Latex"});
+}
+
 TEST_F(HidingWallet, a_repeat_stays_hidden_while_its_cause_cannot_be_read) {
   HeldRecord first = stored(hospital_id, medicine("Sertraline"));
   const HeldRecord renewal = stored(other_id, medicine("Sertraline"));
