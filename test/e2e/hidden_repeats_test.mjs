@@ -1,7 +1,8 @@
 // The app hides from emergencies what repeats a hidden record, at every hospital, and asks before it hides another medicine with it.
 //   node hidden_repeats_test.mjs BUILD [FOLDER]    screenshots go to the folder
 import assert from 'node:assert/strict';
-import { forTest, patient, runAndReset } from '../../tools/devnet/world.mjs';
+import { readFileSync } from 'node:fs';
+import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { namesOf } from './consents.mjs';
 import { look } from './pages/both_languages.mjs';
@@ -10,8 +11,6 @@ import { isMarked, PrivateCare, renewal, soon } from './private_care.mjs';
 import { diagnosis, medicine, stopped } from './urgent_care.mjs';
 
 const net = new PrivateCare(forTest('hidden_repeats'));
-const pagesPort = net.pagesPort(patient);
-net.pagesPort = () => pagesPort;
 const today = () => ({ authoredOn: new Date().toISOString() });
 const states = ({ repeats }) => repeats.map(({ record, state }) => `${record} ${state}`);
 let doctors = 0;
@@ -86,9 +85,10 @@ async function thePatientDecidesAboutAMixedRepeat(browser) {
   await net.send('h2', diagnosis(who, 'HIV infection'), medicine(who, 'Dolutegravir', forHiv), medicine(who, 'Insulin'));
   const [first, here, again, there] = await net.untilAppHas(who, 5);
   await net.giveCard(who);
-  await net.startPages(who.wallet);
+  const serve = ['patient', 'serve', '--dir', net.path(who.wallet), '--every', '1', '--port', String(net.port + 44), '--json'];
+  await net.daemon(who.wallet).start(net.program, [...serve, ...net.words]);
   const wrong = [];
-  const app = await Person.open(browser, net.linkOf(who.wallet), wrong);
+  const app = await Person.open(browser, readFileSync(net.path(who.wallet, 'page-link'), 'utf8').trim(), wrong);
   const card = (hasText) => app.page.locator('main .card', { hasText });
   await app.go('health', 'records', first);
   await app.unfold('More actions');

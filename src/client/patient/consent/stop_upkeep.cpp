@@ -113,10 +113,8 @@ std::vector<clinical::EntryUpdate> stops_across_hospitals(const PatientSummary& 
   const clinical::Chart& chart = summary.chart;
   std::vector<clinical::EntryUpdate> all = entry_updates(chart);
   std::erase_if(all, [&](const clinical::EntryUpdate& update) {
-    const clinical::Entry &entry = chart.entries[update.entry], &stop = chart.entries[update.by];
-    const bool was_in_force = entry.changed_by == update.by || (is_lasting(entry) && entry.status <= clinical::Status::planned);
-    return !was_in_force || entry.is_denial || !is_stop_entry(stop) ||
-           summary.records[entry.source].name().hospital == summary.records[stop.source].name().hospital;
+    const auto hospital_of = [&](std::size_t entry) { return summary.records[chart.entries[entry].source].name().hospital; };
+    return !is_ending_update(chart, update) || hospital_of(update.entry) == hospital_of(update.by);
   });
   return all;
 }

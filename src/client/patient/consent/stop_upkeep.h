@@ -19,7 +19,7 @@ void note_stop_key_answer(roles::WriteSet& step, const Identity& hospital, bool 
 void send_stop_key(Wallet& wallet);
 [[nodiscard]] bool has_acknowledged_stop_key(const roles::WriteSet& step, const Identity& hospital);
 
-// Returns the entries in force that a record of another hospital ends, each with its stop.
+// Returns the entries that a record of another hospital ends, each with its stop.
 [[nodiscard]] std::vector<clinical::EntryUpdate> stops_across_hospitals(const PatientSummary& summary);
 // Says, without making a chart, whether these new records can change which entries have to be marked.
 [[nodiscard]] bool may_change_marks(const roles::WriteSet& step, std::span<const roles::patient::HeldRecord> news, Time now);

@@ -24,7 +24,8 @@ struct HidingWallet : ConsentingWallet {
   }
 
   static std::string medicine(const std::string& name, const std::string& status = "active") {
-    return "{'resourceType':'MedicationStatement','status':'" + status + "','medicationCodeableConcept':{'text':'" + name + "'}}";
+    return "{'resourceType':'MedicationStatement','status':'" + status + "','effectiveDateTime':'" +
+           (status == "active" ? "2026-01-01" : "2026-06-01") + "','medicationCodeableConcept':{'text':'" + name + "'}}";
   }
   static std::string both(const std::string& first, const std::string& second) {
     return "{'resourceType':'Bundle','type':'collection','entry':[{'resource':" + first + "},{'resource':" + second + "}]}";

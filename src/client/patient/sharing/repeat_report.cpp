@@ -7,6 +7,7 @@
 #include "client/patient/records/own_records.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/show/presentation.h"
+#include "core/clinical/show/record_heading.h"
 #include "core/roles/patient/consent/name_lists.h"
 #include "core/roles/patient/consent/sharing_choices.h"
 #include "core/roles/patient/records/lost_records.h"
@@ -67,6 +68,18 @@ void add_repeat_sentences(const clinical::Formatter& format, const clinical::Tex
   for (const OpenRecordRow& row : found.open_records) {
     found.effects.push_back(format.say("Doctors will still see {0}, unless you also hide “{1}” ({2})."_t,
                                        {one_line(format.list(row.names)), row.title, row.record}));
+  }
+}
+
+// Replaces the titles that hospitals gave by the headings under which the app lists these records.
+void use_headings(const clinical::Chart& chart, HidingEffects& found) {
+  std::map<std::string, std::string*> titles;
+  for (RepeatRow& row : found.new_repeats) titles[row.record] = &row.title;
+  for (OpenRecordRow& row : found.open_records) titles[row.record] = &row.title;
+  const auto entries = entries_by_source(chart);
+  for (std::size_t i = 0; i < chart.sources.size(); ++i) {
+    if (const auto title = titles.find(chart.sources[i].name); title != titles.end())
+      *title->second = record_heading(clinical::Formatter(chart.language), chart.sources[i], entries[i]).title;
   }
 }
 
@@ -174,6 +187,7 @@ std::optional<clinical::Texts> repeated_names(const roles::WriteSet& step, const
     for (auto& [i, names] : finder.open_records(after, *targets.begin()))
       found.open_records.push_back({to_string(summary.records[i].name()), title_after_day(summary.records[i].notice), std::move(names)});
   }
+  use_headings(summary.chart, found);
   add_repeat_sentences(clinical::Formatter(wallet.language()), finder.hidden_medicines(after, targets), found);
   found.other_hospitals = hospitals_to_ask_about(after);
   return found;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/clinical/merge/reports.h"
+#include "core/clinical/merge/stops.h"
 #include "core/clinical/merge/versions.h"
 #include "core/clinical/text/names.h"
 
@@ -156,6 +157,11 @@ std::string key_of_kind(Kind kind) { return "kind|" + std::to_string(static_cast
 }  // namespace
 
 std::vector<EntryUpdate> entry_updates(const Chart& chart) { return UpdateFinder(chart).find(); }
+
+bool is_ending_update(const Chart& chart, const EntryUpdate& update) {
+  const Entry &entry = chart.entries[update.entry], &by = chart.entries[update.by];
+  return update.kind == UpdateKind::tag || (is_lasting(by) && is_ending(by) && !entry.is_denial && !is_ending(entry));
+}
 
 UpdateKeys update_keys(const Chart& record) {
   UpdateKeys keys;

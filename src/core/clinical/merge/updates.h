@@ -18,6 +18,8 @@ struct EntryUpdate {
   UpdateKind kind = UpdateKind::content;
 };
 [[nodiscard]] std::vector<EntryUpdate> entry_updates(const Chart& chart);
+// Says whether an update is a stop of its entry. The end of a stay or a list also ends entries, but it is no stop of one of them.
+[[nodiscard]] bool is_ending_update(const Chart& chart, const EntryUpdate& update);
 
 // Two records can have an update between them only if one seeks a key that the other offers, or names it by a tag.
 struct UpdateKeys {

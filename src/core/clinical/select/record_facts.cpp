@@ -10,7 +10,6 @@
 #include "core/clinical/merge/allergens.h"
 #include "core/clinical/merge/patient_statements.h"
 #include "core/clinical/merge/record_days.h"
-#include "core/clinical/merge/stops.h"
 #include "core/clinical/read/mentions.h"
 #include "core/clinical/read/security_labels.h"
 #include "core/clinical/select/ingredients.h"
@@ -137,12 +136,6 @@ void follow_tags(RecordFacts& facts, std::uint64_t own_number, std::span<const E
   }
   if (has_other) earlier.clear();
   sort_uniquely(earlier);
-}
-
-// The end of a stay or a list also ends entries, but it is no stop of one of them.
-bool is_ending_update(const Chart& chart, const EntryUpdate& update) {
-  const Entry &entry = chart.entries[update.entry], &by = chart.entries[update.by];
-  return update.kind == UpdateKind::tag || (is_lasting(by) && is_ending(by) && !entry.is_denial && !is_ending(entry));
 }
 
 using SoughtNames = std::map<RecordFacts::Name, std::string>;
