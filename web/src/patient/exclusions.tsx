@@ -167,6 +167,7 @@ export function Exclusions({ hospitals }: { hospitals: readonly string[] }) {
         {report.exclusions.map((one) => (
           <li key={one.record || one.hospital}>
             <ExclusionItem of={one} />
+            {repeatsOf(one).length > 0 && <p class="quiet">{say("its_repeats")}</p>}
             <RepeatList of={repeatsOf(one)} />
           </li>
         ))}

@@ -14,6 +14,7 @@ export const { say, tell, table } = wordsOf({
   exclude_too_late: ["A doctor who has already read it may still have a copy.", "已经读过的医生可能仍保留副本。"],
   exclude_confirm: ["Yes, hide", "确认隐藏"],
   include: ["Stop hiding", "取消隐藏"],
+  its_repeats: ["These records repeat it:", "以下病历提到了相同的内容："],
   also_hide: ["Also hide “{title}”", "同时隐藏“{title}”"],
   tell_hospitals: ["Tell my other hospitals what to look for", "告知其他医院需要隐藏的内容"],
   tell_hospitals_hint: [
