@@ -10,6 +10,7 @@ namespace caduceus::roles::patient {
 struct ConsentingWallet : PatientTest {
   std::uint32_t batches = 0;
   Identity author{Role::doctor, {"colleague"}, doctor_id.version};  // of the records that arrive
+  Time written = Sharing::now;  // likewise
 
   void SetUp() override {
     visit();
@@ -21,6 +22,7 @@ struct ConsentingWallet : PatientTest {
     std::ranges::replace(json, '\'', '"');
     RecordNotice made = notice({++batches, 1}, 1);
     made.terms.doctor = author;
+    made.terms.written = written;
     made.salt = world.rng.bytes<32>();
     made.media_type = {"application/fhir+json"};
     made.size = json.size();

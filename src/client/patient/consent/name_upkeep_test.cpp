@@ -119,6 +119,7 @@ TEST_F(SecretsInAWallet, a_second_consent_hides_no_more) {
   const Withheld terms = withheld_by(view(), accepts()).value();
   EXPECT_TRUE(terms.is_version_3() && terms.names(secret.notice.place));
   EXPECT_FALSE(terms.names(visit.notice.place)) << "the hospital would hide the knee sprain";
+  written = Sharing::now + 2000;
   EXPECT_TRUE(row_of(arrives(condition("Knee sprain"))).proposed);
   EXPECT_TRUE(row_of(visit).repeat);
 }

@@ -75,7 +75,8 @@ TEST_F(Consents, call_nothing_old_that_the_patient_has_not_seen) {
   arrives();
   const Withheld withheld = must(open_withheld(*must(give(choice)).at(0).terms, at_hospital->keys()));
   EXPECT_EQ(withheld.after, unticked.notice.place);
-  EXPECT_EQ(withheld.records.items, (std::vector<WithheldRecord>{{unticked.notice.place, *held_digest(view(), unticked.htxm())},
+  EXPECT_EQ(withheld.records.items, (std::vector<WithheldRecord>{{catalogue_place, {}},
+                                                                 {unticked.notice.place, *held_digest(view(), unticked.htxm())},
                                                                  {beyond_the_gap.notice.place, record_digest(as_bytes("{}"))}}));
   catch_up();
   EXPECT_EQ(must(draft_grants(view(), choice)).at(0).withheld.after, beyond_the_gap.notice.place);
@@ -86,8 +87,8 @@ TEST_F(Consents, withhold_the_earlier_versions_too) {
   ConsentChoice choice = choice_of({}, clinical::all_topics);
   choice.withheld = {arrives(labelled, &first).name()};
   const Withheld withheld = must(draft_grants(view(), choice)).at(0).withheld;
-  ASSERT_EQ(withheld.records.items.size(), 2U);
-  EXPECT_EQ(withheld.records.items.front().digest, record_digest(as_bytes("{}")));
+  ASSERT_EQ(withheld.records.items.size(), 3U) << "the mark of version 3 comes first";
+  EXPECT_EQ(withheld.records.items.at(1).digest, record_digest(as_bytes("{}")));
 }
 
 TEST_F(Consents, follow_by_default_where_nothing_is_kept_private) {
