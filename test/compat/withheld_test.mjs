@@ -60,6 +60,7 @@ async function anOldHospitalCannotBeTold() {
     grants.flatMap(({ follows, hospital }) => (follows.length > 0 ? hospital.match(/h\d/) : [])),
     ['h2'],
   );
+  await fetchAll(today, newDoctor, grants);
   await today.send('h1', renewal(who, 'Methadone', now()));
   await today.send('h2', medicine(who, 'Insulin', now()));
   await today.untilChartHas(who, newDoctor, { allergies: ['Latex', 'Peanut'], medicines: ['Insulin'] }, /methadone/i);

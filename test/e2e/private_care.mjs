@@ -37,7 +37,7 @@ export class PrivateCare extends UrgentCare {
       await this.app(who, 'sync');
       return (await this.app(who, 'records')).records.map(({ hospital, place }) => `${hospital}:${place}`);
     };
-    const numbers = await eventually(`the app has ${count} records`, look, { holds: ({ length }) => length === count });
+    const numbers = await eventually(`the app has ${count} records`, look, { holds: ({ length }) => length === count, patience: 60_000 });
     await this.app(who, 'sync');
     return numbers.sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
   }

@@ -128,7 +128,9 @@ async function aToldHospitalHoldsARepeatBack() {
 async function aCommandTellsNothingByDefault() {
   const who = await withTwoHospitals('Greta');
   await addSecretAtH2(who);
-  assert.deepEqual(followedAt(await follow(garcia, who)), ['h2']);
+  const grants = await follow(garcia, who);
+  assert.deepEqual(followedAt(grants), ['h2']);
+  await fetchAll(net, garcia, grants);
   await fractureAtH1(who);
   await net.send('h2', medicine(who, 'Insulin', today()));
   const chart = await net.untilChartHas(who, garcia, { allergies: ['Latex', 'Peanut'], medicines: ['Insulin'] }, opioids);
@@ -215,6 +217,55 @@ async function aHiddenStopMarksAnotherHospitalsEntry() {
   });
 }
 
+async function aGrantWithoutRecordsOnlyMarks() {
+  const who = await net.admit('Hugo', 'h1', 'h2');
+  await net.send('h1', medicine(who, 'Warfarin'));
+  await net.untilAppHas(who, 1);
+  const grants = await consent(net, okafor, who.wallet);
+  await fetchAll(net, okafor, grants);
+  const chart = await net.untilChartHas(who, okafor, { medicines: ['Warfarin'] });
+  assert.equal(chart.sources.hospitals.find(({ hospital }) => hospital === 'h2').reason, 'nothing_shared');
+  assert.equal(chart.sources.alert, null);
+  const listed = (await net.of(okafor, 'doctor', 'grants')).grants.filter(({ patient }) => patient === who.identity);
+  assert.deepEqual(
+    listed.map(({ hospital }) => hospital),
+    ['h1'],
+  );
+  const untilMarkIs = (wanted) =>
+    soon(`the mark is ${wanted}`, async () => {
+      assert.equal(isMarked((await net.about(who, okafor, 'chart')).summary, 'Warfarin'), wanted);
+    });
+  await net.send('h2', { ...stopped(who, 'Warfarin', 'dose increased'), ...today() });
+  await untilMarkIs(true);
+
+  // The mark goes once the patient has shared the stop and the next order.
+  await net.send('h2', renewal(who, 'Warfarin'));
+  const later = (await net.untilAppHas(who, 3)).slice(1);
+  const added = await net.app(who, 'extend', grants[0].grant, '--records', later.join());
+  await soon('the extension arrives', async () => {
+    await net.of(okafor, 'doctor', 'sync');
+    await fetchAll(net, okafor, added.grants);
+  });
+  await untilMarkIs(false);
+}
+
+async function aMixedRepeatIsAGapInAnEmergency() {
+  const who = await net.admit('Pim', 'h1');
+  await net.send('h1', diagnosis(who, 'HIV infection'), allergy(who, 'Latex'));
+  await net.untilAppHas(who, 2);
+  await net.app(who, 'exclude', '--record', await net.numberOf(who, 'HIV'), '--yes');
+  await net.giveCard(who);
+  await writeVisit(lee, who, diagnosis(who, 'HIV infection'), medicine(who, 'Warfarin', today()));
+  const reasons = [];
+  await inEmergencies(who, 'h1', (chart, seen) => {
+    reasons.push(chart.sources.hospitals.find(({ hospital }) => hospital === 'h1').reason);
+    assert.deepEqual(namesOf(chart.allergies), ['Latex']);
+    assert.equal(chart.sources.alert.action, 'retry');
+    assert.doesNotMatch(seen, /\bHIV\b/);
+  });
+  assert.deepEqual(reasons, ['not_given', 'excerpt_partial']);
+}
+
 // Moved records
 
 async function aMovedAlertWaits() {
@@ -240,7 +291,8 @@ async function aMovedAlertWaits() {
   await net.send('h2', allergy(who, 'Peanut'));
   await net.untilChartHas(who, garcia, { allergies: ['Peanut'], alerts: [] }, /Hepatitis/);
 
-  await net.untilAppHas(who, 3);
+  // Each front desk has also filed a notice about the new keys.
+  await net.untilAppHas(who, 5);
   const [offer] = await net.offers(who, 'held_back');
   const moved = await net.numberOf(who, 'Latex');
   assert(offer.history.includes(moved), JSON.stringify(offer));
@@ -300,6 +352,8 @@ const steps = [
   aStopElsewhereMarksTheEntry,
   aHiddenMedicineStaysHiddenWhenItIsStopped,
   aHiddenStopMarksAnotherHospitalsEntry,
+  aGrantWithoutRecordsOnlyMarks,
+  aMixedRepeatIsAGapInAnEmergency,
   aMovedAlertWaits,
   anUnsentRecordIsEncrypted,
   aFhirBodyIsEncryptedWhileItArrives,

@@ -4,6 +4,7 @@ import { createDecipheriv } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
 import { eventually } from '../../../tools/devnet/patience.mjs';
 import { Daemon } from '../../../tools/devnet/process.mjs';
+import type { GivenGrant } from '../../../web/src/api_types.ts';
 import { Refused } from '../actor.ts';
 import { checkCopy } from '../checks.ts';
 import type { Family } from '../family.ts';
@@ -109,11 +110,12 @@ async function ask(family: Family, doctor: Doctor, person: Person, topics: Conse
   return question;
 }
 
-/** The doctor retrieves what a consent for existing records has chosen, which spends one of its uses. */
-async function retrieve(family: Family, consent: Consent, all: { grant: string; records: string[] }[]) {
+/** The doctor retrieves what a grant for existing records has chosen, which spends one of its uses. */
+async function retrieve(family: Family, consent: Consent, all: GivenGrant[]) {
   const doctor = consent.reader;
-  if (consent.follows || typeof doctor !== 'object' || !doctorsAtWork(family.truth).includes(doctor)) return;
-  const [agent, grants] = [family.agent(doctor), all.filter(({ records }) => records.length > 0)];
+  const grants = all.filter(({ records, follows }) => records.length > 0 && follows.length === 0);
+  if (grants.length === 0 || typeof doctor !== 'object' || !doctorsAtWork(family.truth).includes(doctor)) return;
+  const agent = family.agent(doctor);
   const hasAll = (known: { grants: { grant: string }[] }) => grants.every(({ grant }) => known.grants.some((one) => one.grant === grant));
   const known = await eventually('the grants reach the doctor', () => agent.do('doctor grants', {}), { holds: hasAll, patience: 30_000 });
   for (const { grant } of known.grants.filter((one) => one.chosen > 0 && grants.some((given) => given.grant === one.grant))) {
