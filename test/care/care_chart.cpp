@@ -36,6 +36,7 @@ std::optional<Stored> stored_files(std::span<char*> args) {
       const std::string name = file + ":" + std::to_string(all.records.size());
       all.input.sources.push_back(
           {name, hospital, record.title, record.date.substr(0, 10), std::min(*arrival, all.input.now), batch << 32U | all.records.size()});
+      all.input.sources.back().id = name;
     }
   }
   return all;
@@ -55,6 +56,7 @@ void add_verdicts(nlohmann::json& to, const std::vector<clinical::JudgedRecord>&
     const clinical::Disclosure& one = judge.verdict(i);
     clinical::Texts hidden;
     for (const clinical::HiddenName& name : one.names) hidden.push_back(name.name.value);
+    if (one.updates) hidden.push_back("it updates " + names[*one.updates]);
     const char* const verdict = one.is_withheld ? "withheld" : one.is_repeat ? "repeat" : one.is_for_safety ? "for safety" : "passes";
     to[names[i]] = {{"verdict", verdict}, {"names", hidden}};
   }

@@ -77,7 +77,7 @@ for (let seed = first; seed < first + years; ++seed) {
       ++tally.unrelated;
       if (verdict === 'passes' || verdict === 'for safety') continue;
       ++tally.heldBack;
-      tally.findings.push(`seed ${seed}, ${record}: ${names.join('; ') || 'it updates a record that is held back'}`);
+      tally.findings.push(`seed ${seed}, ${record}: ${names.join('; ')}`);
     }
   }
 }

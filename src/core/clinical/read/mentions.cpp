@@ -46,10 +46,11 @@ std::string_view take_word(std::string_view& text) {
 }  // namespace
 
 std::string name_in_words(std::string_view name) {
-  Texts words;
-  while (words.size() < most_run_words && !name.empty()) words.emplace_back(take_word(name));
-  std::erase(words, "");
-  return joined(words, " ");
+  std::string words;
+  for (std::size_t count = 0; count < most_run_words; ++count) {
+    if (const std::string_view word = take_word(name); !word.empty()) words.append(count == 0 ? "" : " ").append(word);
+  }
+  return words;
 }
 
 void for_each_word_run(std::string_view text, const std::function<void(std::string_view run)>& visit) {

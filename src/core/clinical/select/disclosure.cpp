@@ -79,13 +79,13 @@ void DisclosureJudge::link_records() {
     }
     if (const auto replaced = records_[i].replaces) {
       links_[i].version_of.assign(1, *replaced);
-      links_[i].updated.push_back(*replaced);
+      links_[i].updated.push_back({*replaced});
     }
     for (const RecordUpdate& update : facts(i).updates.items) {
       const auto record = by_number.find(update.record), by = by_number.find(update.by);
       if (update.kind == UpdateKind::content || record == by_number.end() || by == by_number.end()) continue;
-      links_[by->second].updated.push_back(record->second);
-      if (update.kind == UpdateKind::version) links_[record->second].updated.push_back(by->second);
+      links_[by->second].updated.push_back({record->second, &update, record->second});
+      if (update.kind == UpdateKind::version) links_[record->second].updated.push_back({by->second, &update, record->second});
     }
     for (const RecordUpdate& ending : facts(i).endings.items) {
       if (const auto found = by_number.find(ending.record); found != by_number.end())
@@ -230,10 +230,10 @@ Disclosure DisclosureJudge::assess(std::size_t i, bool is_version) const {
   Disclosure found{.is_withheld = standing == Standing::withheld, .is_version = is_version};
   if (!is_tracking_) return found;
   found.names = hidden_names_in(i, is_version);
-  const auto updated = std::ranges::find_if(links_[i].updated, [&](std::size_t other) { return states_[other].is_kept_back; });
+  const auto updated = std::ranges::find_if(links_[i].updated, [&](const Update& one) { return makes_repeat(one); });
   if (!is_version && updated != links_[i].updated.end()) {
-    found.updates = *updated;
-    found.cause = states_[*updated].verdict.is_withheld ? found.updates : states_[*updated].verdict.cause;
+    found.updates = updated->other;
+    found.cause = states_[updated->other].verdict.is_withheld ? found.updates : states_[updated->other].verdict.cause;
   }
   if (!found.names.empty() && found.names.front().cause) found.cause = found.names.front().cause;
   const bool repeats = found.updates || !found.names.empty();
@@ -241,6 +241,22 @@ Disclosure DisclosureJudge::assess(std::size_t i, bool is_version) const {
   found.is_for_safety = repeats && (standing == Standing::shown || (may_pass && is_safe(i, found)));
   found.is_repeat = (repeats && !found.is_for_safety) || standing == Standing::repeat;
   return found;
+}
+
+// A repeat often lists all of the patient's care, and the later versions of its other entries give nothing away.
+bool DisclosureJudge::makes_repeat(const Update& update) const {
+  if (!states_[update.other].is_kept_back) return false;
+  const Standing standing = records_[update.other].standing;
+  if (standing == Standing::withheld || standing == Standing::repeat || update.of_entry == nullptr) return true;
+  if (is_strict() || !options_.holds_stops) return true;
+  const RecordFacts& holder = facts(update.holder);
+  bool is_medicine = false;
+  for (std::size_t n = 0; n < holder.ingredient_positions.items.size(); ++n) {
+    if (holder.ingredient_positions.items[n] != update.of_entry->position) continue;
+    if (hidden(holder.ingredients.items.at(n))) return true;
+    is_medicine = true;
+  }
+  return !is_medicine && states_[update.other].verdict.updates;
 }
 
 std::vector<HiddenName> DisclosureJudge::hidden_names_in(std::size_t i, bool is_version) const {

@@ -6,8 +6,8 @@
 //
 // 1. A name is *hidden* if a withheld record states it, no earlier record that the reader has states it, and no ticked record has it.
 //    An earlier record opens a diagnosis only by diagnosing it, because senders copy a diagnosis into a reason without its label.
-// 2. A record is a *repeat* if it has a hidden name, or updates a withheld record or a repeat by identity. A version of records that the
-//    reader has is judged only by the names that it adds.
+// 2. A record is a *repeat* if it has a hidden name, or updates a withheld record by identity, directly or through its updates. So is the
+//    correction of a repeat. A version of records that the reader has is judged only by the names that it adds.
 // 3. Under a consent, a repeat that gives a hidden name as its reason hides its medicines. No other repeat hides anything.
 // 4. A repeat passes for safety if it has a new allergy. It also passes if it is the first to end an entry that the reader has, and
 //    states no hidden diagnosis or medicine. It opens no hidden name.
@@ -128,9 +128,14 @@ class DisclosureJudge {
     bool hides_medicines = false;
     bool is_replaced = false;
   };
+  struct Update {
+    std::size_t other = 0;
+    const RecordUpdate* of_entry = nullptr;  // null for a correction
+    std::size_t holder = 0;  // the one of the two records in which that entry is
+  };
   struct Links {
     std::vector<std::size_t> version_of{};
-    std::vector<std::size_t> updated{};  // by identity
+    std::vector<Update> updated{};  // by identity
     std::vector<std::pair<std::size_t, std::uint32_t>> ended{};  // records, and the positions of their entries
   };
   struct Hider {
@@ -158,6 +163,7 @@ class DisclosureJudge {
   void forget(std::size_t i);
 
   [[nodiscard]] Disclosure assess(std::size_t i, bool is_version) const;
+  [[nodiscard]] bool makes_repeat(const Update& update) const;
   [[nodiscard]] std::vector<HiddenName> hidden_names_in(std::size_t i, bool is_version) const;
   void add_names_hidden_elsewhere(std::size_t i, bool is_version, std::vector<HiddenName>& found) const;
   [[nodiscard]] std::optional<HiddenName> hidden(const Name& name, std::optional<std::size_t> except_by = {}) const;

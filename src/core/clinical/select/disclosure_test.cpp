@@ -116,7 +116,7 @@ TEST(disclosure, an_earlier_record_keeps_a_name_open) {
   const std::vector<Written> records{known, bundle({diagnosed("Hypertension"), prescribed("Ramipril"), diagnosed("Syphilis")}),
                                      prescribed("Ramipril 5 mg"), remark("Hypertension is controlled"), remark("Syphilis was treated")};
   EXPECT_EQ(verdicts(records, as_withheld({1})), "xwxx-");
-  EXPECT_EQ(verdicts(records, as_withheld({1}), {JudgedFor::older_consent}), "xwx--");
+  EXPECT_EQ(File(records, as_withheld({1})).verdicts({JudgedFor::older_consent}), "xwx--");
   File file(records, as_withheld({1}));
   const auto open = DisclosureJudge(file.records).open_names(1);
   EXPECT_THAT(open, ElementsAre(std::pair(RecordFacts::Name{"hypertension"}, 0U), std::pair(RecordFacts::Name{"systemic|ramipril"}, 0U)));
@@ -157,6 +157,21 @@ TEST(disclosure, a_repeat_does_not_spread) {
                                      remark("Physiotherapy for a knee sprain"), prescribed("Ibuprofen")};
   EXPECT_EQ(verdicts(records), "w-xx");
   EXPECT_EQ(verdicts(records, as_withheld({0}), {JudgedFor::older_consent}), "w---");
+}
+
+TEST(disclosure, an_update_of_a_repeats_other_care_passes) {
+  const std::vector<Written> records{hiv_care(), bundle({prescribed("Heparin"), diagnosed("HIV infection")}),
+                                     stopped("Heparin", naming("updates", 1)), prescribed("Dolutegravir"),
+                                     prescribed("Tivicay", naming("updates", 3))};
+  EXPECT_EQ(verdicts(records), "w-x--");
+  EXPECT_EQ(File(records, as_withheld({0})).verdicts({JudgedFor::older_consent}), "w----");
+}
+
+TEST(disclosure, every_later_version_of_a_withheld_entry_is_a_repeat) {
+  const auto version = [](const std::string& more) {
+    return resource("Flag", more + "'status':'active','code':{'text':'Violent partner'}");
+  };
+  EXPECT_EQ(verdicts({version(""), version(naming("updates", 0)), version(naming("updates", 1))}), "w--");
 }
 
 TEST(disclosure, a_medicine_for_a_hidden_reason_is_hidden_under_a_consent_only) {
@@ -261,6 +276,12 @@ TEST(disclosure, a_wallet_orders_other_hospitals_history_by_its_dates) {
   EXPECT_EQ(verdicts({diagnosed("Gout"), old}), "w-");
   EXPECT_EQ(in_wallet(chart_from({{old, "h2"}, old}), as_withheld({1})), "-w") << "A copy keeps the date of its original.";
   EXPECT_EQ(in_wallet(chart_from({diagnosed("Gout"), {diagnosed("Gout", "'recordedDate':'2026-12-26',"), "h2"}}), as_withheld({0})), "w-");
+}
+
+TEST(disclosure, an_old_order_does_not_date_the_diagnosis_beside_it) {
+  const std::string list = bundle({prescribed("Ramipril", "'dateAsserted':'2015-03-01',"), diagnosed("HIV infection")});
+  EXPECT_EQ(in_wallet(chart_from({hiv_care(), {list, "h2"}}), as_withheld({0})), "w-");
+  EXPECT_EQ(verdicts({prescribed("Ramipril", "'dateAsserted':'2015-03-01',"), list}, as_withheld({1})), "xw");
 }
 
 TEST(disclosure, a_wallet_orders_a_moved_history_by_its_times_of_signing) {
