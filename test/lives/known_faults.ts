@@ -1,7 +1,7 @@
 // The one list of faults that the lives meet and that are not fixed yet. Whoever fixes a fault deletes its entry.
 // An entry recognises its fault as narrowly as it can, so that it hides no other. Its example has to go on failing (--examples).
 import type { Step } from './steps.ts';
-import { days, entryOf, type Hospital, type MedicalRecord, type Truth } from './truth.ts';
+import { type Consent, days, entryOf, type Hospital, isWorthSharing, type MedicalRecord, type Truth } from './truth.ts';
 import type { Rule, Violation } from './violation.ts';
 
 /** A violation, with the step after which it appeared and all steps up to that one. */
@@ -37,6 +37,12 @@ const after =
 /** A reader who has once been allowed a word is shown it again without a right. Any other reader learns it. */
 const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': pattern });
 
+const isInEmergency = ({ command = '' }: Sighting) => /doctor emergency|--case|-emergency$/.test(command);
+/** The word can have come by a repeat or a stop at another hospital than the entry's. A stop also repeats the dose. */
+const isToldElsewhere = ({ fact }: MedicalRecord, { word = fact.name }: Sighting, fits = (_: MedicalRecord) => true) =>
+  fact.records.some(
+    (one) => one.hospital !== entryOf(fact).hospital && fits(one) && (one.role === 'stop' || word === one.word || word === fact.name),
+  );
 const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
   steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
 const newKeys = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'];
@@ -58,6 +64,68 @@ const sharesProduct = about(
 );
 
 export const knownFaults: KnownFault[] = [
+  // What the patient hides
+  {
+    id: 'stop-at-withheld-hospital',
+    what: 'Until the app runs, a consent does not learn of a stop at a hospital whose records are all withheld.',
+    patterns: {
+      'looks current': about(({ role, hospital, fact, isKnownToApp }, { truth, reader }) => {
+        const isThere = (record: MedicalRecord) => record.hospital === hospital;
+        const withholdsAll = ({ id, ticked, withheld, undecided }: Consent) =>
+          ![...ticked].filter(isWorthSharing).some(isThere) &&
+          [...withheld, ...undecided].some(({ records }) => records.some((one) => isThere(one) && one.id < id));
+        const isElsewhere = role === 'stop' && !isThere(entryOf(fact));
+        return isElsewhere && !isKnownToApp && typeof reader === 'object' && truth.consentsOf(reader, fact.person).some(withholdsAll);
+      }),
+    },
+    example: `join; addHospital at=h2 how=desk; feed at=h1 via=put kind=medicine label=none; feed at=h2 via=put kind=allergy label=sensitive;
+      consent to=staff-h3 follows=no; consent to=staff-h2 follows=no app=closes; stop by=staff-h2 fact=3`,
+  },
+  {
+    id: 'repeat-proposed-after-restored-access',
+    what: 'After restored access, the app shares the repeats of a secret whose own hospital the patient has not visited yet.',
+    patterns: disclosure(
+      about(
+        (record, sighting) =>
+          !isInEmergency(sighting) &&
+          isToldElsewhere(record, sighting) &&
+          sighting.truth.consents.some(({ withheld, unmoved }) => withheld.has(record.fact) && unmoved.has(entryOf(record.fact).hospital)),
+      ),
+    ),
+    example: `join; addHospital at=h2 how=desk; feed at=h2 via=put kind=medicine label=sensitive; mention at=h1;
+      feed at=h1 via=put kind=allergy label=none; restoreAccess; consent to=staff-h3 follows=no`,
+  },
+  {
+    id: 'repeat-shown-after-restored-access',
+    what: 'After restored access, an emergency shows the repeats of a hidden record whose own hospital the patient has not visited yet.',
+    patterns: disclosure(
+      about(
+        (record, sighting) =>
+          isInEmergency(sighting) &&
+          isToldElsewhere(record, sighting) &&
+          record.fact.person.links.get(entryOf(record.fact).hospital)?.waitsForVisit,
+      ),
+    ),
+    example: `join; addHospital at=h2 how=desk; feed at=h2 via=put kind=medicine label=none; mention at=h1; hide; restoreAccess; firstCard;
+      emergency by=staff-h4`,
+  },
+  {
+    id: 'told-hospitals-forgotten',
+    what: 'After new keys, a hospital that was told what to keep out of emergencies shows a new repeat until the app runs.',
+    patterns: disclosure(
+      about(
+        (record, sighting) =>
+          isInEmergency(sighting) &&
+          isToldElsewhere(record, sighting, ({ isKnownToApp }) => !isKnownToApp) &&
+          stepsOf(sighting, 'hide').some(
+            ({ id, args }) => args.fact === record.fact.id && args.others === 'told' && hasNewKeysSince(id, sighting),
+          ),
+      ),
+    ),
+    example: `join; addHospital at=h2 how=desk; feed at=h1 via=put kind=medicine label=none; hide others=told; signOutOthers from=phone;
+      firstCard app=closes; mention at=h2; emergency by=staff-h4`,
+  },
+
   // New keys, and ended rights
   {
     id: 'search-after-new-keys',

@@ -298,8 +298,10 @@ export class Truth {
     const secrets = this.factsOf(consent.person).filter(
       (fact) => canRecur(fact) && fact.secretSince !== undefined && fact.records.every(isKept),
     );
+    // A repeat that is held back tells its hospital nothing.
+    const tellsOf = (at: Hospital) => (one: MedicalRecord) => one.hospital === at && !(one.role === 'repeat' && one.id > consent.id);
     return [...consent.followed].filter(
-      (at) => !consent.person.links.get(at)?.isHidden && secrets.some((fact) => fact.records.every(({ hospital }) => hospital !== at)),
+      (at) => !consent.person.links.get(at)?.isHidden && secrets.some((fact) => !fact.records.some(tellsOf(at))),
     );
   }
 
