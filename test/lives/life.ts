@@ -15,7 +15,7 @@ import { type Step, textOf } from './steps.ts';
 import type { Person } from './truth.ts';
 import { checkOf, describe, type Violation } from './violation.ts';
 
-/** Factors for the weights of events, by the name of an event or a topic, and for those of their choices, by an argument such as `label=sensitive`. */
+/** Factors for the weights of events, by the name of an event or a topic, and for those of their choices, by an argument, as in `label=sensitive` or `add=*`. */
 export type Weights = Record<string, number>;
 
 export interface Failure {
@@ -71,7 +71,8 @@ export class Life {
     const random = new Random(`${name} step ${id}`);
     const taste = (what: string) => new Random(`${name} taste ${what}`).pick([0.3, 1, 1, 3]);
     const topicOf = (event: string) => Object.keys(topics).find((topic) => event in (topics[topic] ?? {})) ?? '';
-    const factorOf = (args: Step['args']) => Object.entries(args).reduce((all, pair) => all * (weights[pair.join('=')] ?? 1), 1);
+    const factorOf = (args: Step['args']) =>
+      Object.entries(args).reduce((all, [key, value]) => all * (weights[`${key}=${value}`] ?? weights[`${key}=*`] ?? 1), 1);
     const shares = { adult: 6, child: 3, elder: 0.7 };
     const person = random.pickBy(family.truth.people, ({ role }) => shares[role] * taste(role) * factorOf({ who: role }));
     family.step = id;
