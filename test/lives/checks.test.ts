@@ -191,6 +191,16 @@ test('only a repeat at another hospital may pass a consent, and only before the 
   assert.deepEqual(verdicts(), ['never', 'never']);
 });
 
+test('a reader has to learn of a stop at a wholly withheld hospital once the app has run', () => {
+  const { truth, consent, ordinary, add, atH2 } = secondHospital(false);
+  const stop = atH2(add(ordinary, 'stop'));
+  assert.equal(truth.mustLearnOf(consent, stop), true);
+  consent.unnamed.add('h2');
+  assert.equal(truth.mustLearnOf(consent, stop), false);
+  stop.isKnownToApp = true;
+  assert.equal(truth.mustLearnOf(consent, stop), true);
+});
+
 test('an emergency has what is only labelled, and a hidden repeat only at an untold hospital before the app runs', () => {
   const { truth, doctor, sensitive, add, atH2 } = secondHospital(false);
   const emergency = { id: 7, person: sensitive.person, doctor, until: 1, isEnded: false, isDoubtful: false };

@@ -26,6 +26,9 @@ export const fixedFaults: Record<string, string> = {
     'join; feed via=hl7 kind=medicine; feed via=put kind=allergy label=none; hide fact=2; feedStop; printSummary',
   'A consent for existing records learns of a stop at another hospital, while the app is closed.': `join; addHospital at=h2 how=desk;
     feed at=h1 via=put kind=medicine label=none; consent to=staff-h3 follows=no; consent to=staff-h2 follows=no app=closes; stop by=staff-h2`,
+  'A stop at a hospital whose records are all withheld marks its entry once the app has run.': `join; addHospital at=h2 how=desk;
+    feed at=h1 via=put kind=medicine label=none; feed at=h2 via=put kind=allergy label=sensitive; consent to=staff-h3 follows=no;
+    consent to=staff-h2 follows=no app=closes; stop by=staff-h2 fact=3; openApp; feed at=h1 via=put kind=result label=none`,
   "A doctor's unsent record waits encrypted.": 'join; down at=h1; write by=staff-h1 kind=medicine label=sensitive; up at=h1',
 
   // Writing in an emergency

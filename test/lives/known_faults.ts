@@ -1,7 +1,7 @@
 // The one list of faults that the lives meet and that are not fixed yet. Whoever fixes a fault deletes its entry.
 // An entry recognises its fault as narrowly as it can, so that it hides no other. Its example has to go on failing (--examples).
 import type { Step } from './steps.ts';
-import { type Consent, days, entryOf, type Hospital, isWorthSharing, type MedicalRecord, type Truth } from './truth.ts';
+import { days, entryOf, type Hospital, type MedicalRecord, type Truth } from './truth.ts';
 import type { Rule, Violation } from './violation.ts';
 
 /** A violation, with the step after which it appeared and all steps up to that one. */
@@ -65,22 +65,6 @@ const sharesProduct = about(
 
 export const knownFaults: KnownFault[] = [
   // What the patient hides
-  {
-    id: 'stop-at-withheld-hospital',
-    what: 'Until the app runs, a consent does not learn of a stop at a hospital whose records are all withheld.',
-    patterns: {
-      'looks current': about(({ role, hospital, fact, isKnownToApp }, { truth, reader }) => {
-        const isThere = (record: MedicalRecord) => record.hospital === hospital;
-        const withholdsAll = ({ id, ticked, withheld, undecided }: Consent) =>
-          ![...ticked].filter(isWorthSharing).some(isThere) &&
-          [...withheld, ...undecided].some(({ records }) => records.some((one) => isThere(one) && one.id < id));
-        const isElsewhere = role === 'stop' && !isThere(entryOf(fact));
-        return isElsewhere && !isKnownToApp && typeof reader === 'object' && truth.consentsOf(reader, fact.person).some(withholdsAll);
-      }),
-    },
-    example: `join; addHospital at=h2 how=desk; feed at=h1 via=put kind=medicine label=none; feed at=h2 via=put kind=allergy label=sensitive;
-      consent to=staff-h3 follows=no; consent to=staff-h2 follows=no app=closes; stop by=staff-h2 fact=3`,
-  },
   {
     id: 'repeat-proposed-after-restored-access',
     what: 'After restored access, the app shares the repeats of a secret whose own hospital the patient has not visited yet.',

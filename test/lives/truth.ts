@@ -111,6 +111,8 @@ export interface Consent {
   /** The hospitals that the patient had added, and those of them whose records were under earlier keys. */
   hospitals: Set<Hospital>;
   unmoved: Set<Hospital>;
+  /** The hospitals at which the patient has left out everything. The reader is not even told of them. */
+  unnamed: Set<Hospital>;
   /** The hospitals whose new records the patient wants to share, unless a secret is in the way. */
   followed: Set<Hospital>;
   /** What the patient has decided, at which step, about the new records of a hospital that could repeat another one's secret. */
@@ -255,6 +257,7 @@ export class Truth {
       isEnded: false,
       hospitals: new Set(links),
       unmoved: new Set(links.filter((hospital) => person.links.get(hospital)?.waitsForVisit)),
+      unnamed: new Set(),
       followed: new Set(),
       answers: new Map(),
       ticked: new Set(),
@@ -281,10 +284,11 @@ export class Truth {
   complete(consent: Consent, tellsHospitals: boolean) {
     const { id, person } = consent;
     const leftOut = [...consent.withheld, ...consent.undecided].flatMap((fact) => fact.records);
-    for (const [hospital, link] of consent.follows ? person.links : []) {
+    for (const [hospital, link] of person.links) {
       const isThere = (record: MedicalRecord) => record.hospital === hospital;
       const isWanted = [...consent.ticked].filter(isWorthSharing).some(isThere) || !leftOut.some(isThere);
-      if (!isWanted || link.isHidden || link.waitsForVisit) continue;
+      if (!isWanted) consent.unnamed.add(hospital);
+      if (!consent.follows || !isWanted || link.isHidden || link.waitsForVisit) continue;
       consent.followed.add(hospital);
       if (this.hasSecretBeside(person, hospital, id)) consent.answers.set(hospital, { id, newRecords: 'may' });
     }
@@ -438,8 +442,8 @@ export class Truth {
 
   /**
    * Whether a reader has to learn that a fact has ended, even without getting the record that ends it. Nobody may rely on a medicine
-   * because its stop came later than the consent, was held back or was erased. A hospital that is hidden or that came after the consent
-   * does not answer the reader, so its stop needs the app.
+   * because its stop came later than the consent, was held back or was erased. A hospital that is hidden, is wholly withheld or came
+   * after the consent does not answer the reader, so its stop needs the app.
    */
   mustLearnOf(right: Consent | Emergency, end: MedicalRecord) {
     const { person } = right;
@@ -449,7 +453,8 @@ export class Truth {
     if (isOutOfReach || end.isConfidential || end.fact.isDoubtful || person.mistakenCarerAt) return false;
     if (link?.isHidden && !isPassedOn) return false;
     if (!('reader' in right)) return !right.isDoubtful && this.down !== right.doctor.hospital && !end.fact.isHidden;
-    return isPassedOn || (right.hospitals.has(end.hospital) && !right.unmoved.has(end.hospital));
+    const isUnnamed = right.unnamed.has(end.hospital) && end.hospital !== entryOf(end.fact).hospital;
+    return isPassedOn || (right.hospitals.has(end.hospital) && !right.unmoved.has(end.hospital) && !isUnnamed);
   }
 
   /** What was refused or still waits reaches nobody. Care that a hospital owes counts once the patient has added that hospital. */
