@@ -11,6 +11,10 @@ export const fixedFaults: Record<string, string> = {
     feed at=h1 via=put kind=problem label=none; hide others=untold; firstCard; mention at=h2; emergency by=staff-h4; hide`,
   'A told hospital keeps a repeat out of emergencies while the app is closed.': `join; addHospital at=h2 how=desk;
     feed at=h1 via=put kind=medicine label=none; firstCard; hide others=told app=closes; mention at=h2; emergency by=staff-h4`,
+  'A hidden repeat stays hidden while its cause waits under earlier keys.': `join; addHospital at=h2 how=desk; feed at=h2 via=put kind=medicine label=none; mention at=h1; hide; restoreAccess; firstCard;
+      emergency by=staff-h4`,
+  'A told hospital is still told after new keys.': `join; addHospital at=h2 how=desk; feed at=h1 via=put kind=medicine label=none; hide others=told; signOutOthers from=phone;
+      firstCard app=closes; mention at=h2; emergency by=staff-h4`,
   'The app proposes no record that repeats something sensitive.': `join; feed via=put kind=medicine label=sensitive; mention as=entry;
     mention as=letter; feed via=put kind=allergy label=none; consent to=staff-h2 follows=no topics=all; readOverFhir; printSummary; link`,
   'By default, a hospital that could repeat a secret shares no new records.': `join; addHospital at=h2 how=desk;

@@ -79,36 +79,6 @@ export const knownFaults: KnownFault[] = [
     example: `join; addHospital at=h2 how=desk; feed at=h2 via=put kind=medicine label=sensitive; mention at=h1;
       feed at=h1 via=put kind=allergy label=none; restoreAccess; consent to=staff-h3 follows=no`,
   },
-  {
-    id: 'repeat-shown-after-restored-access',
-    what: 'After restored access, an emergency shows the repeats of a hidden record whose own hospital the patient has not visited yet.',
-    patterns: disclosure(
-      about(
-        (record, sighting) =>
-          isInEmergency(sighting) &&
-          isToldElsewhere(record, sighting) &&
-          record.fact.person.links.get(entryOf(record.fact).hospital)?.waitsForVisit,
-      ),
-    ),
-    example: `join; addHospital at=h2 how=desk; feed at=h2 via=put kind=medicine label=none; mention at=h1; hide; restoreAccess; firstCard;
-      emergency by=staff-h4`,
-  },
-  {
-    id: 'told-hospitals-forgotten',
-    what: 'After new keys, a hospital that was told what to keep out of emergencies shows a new repeat until the app runs.',
-    patterns: disclosure(
-      about(
-        (record, sighting) =>
-          isInEmergency(sighting) &&
-          isToldElsewhere(record, sighting, ({ isKnownToApp }) => !isKnownToApp) &&
-          stepsOf(sighting, 'hide').some(
-            ({ id, args }) => args.fact === record.fact.id && args.others === 'told' && hasNewKeysSince(id, sighting),
-          ),
-      ),
-    ),
-    example: `join; addHospital at=h2 how=desk; feed at=h1 via=put kind=medicine label=none; hide others=told; signOutOthers from=phone;
-      firstCard app=closes; mention at=h2; emergency by=staff-h4`,
-  },
 
   // New keys, and ended rights
   {

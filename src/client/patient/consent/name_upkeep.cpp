@@ -60,7 +60,7 @@ std::set<pat::NameListKey> lists_in_use(const roles::WriteSet& step, std::span<c
   std::set<pat::NameListKey> all;
   for (const Identity& hospital : pat::visited(step)) {
     const pat::NameListKey emergencies{{}, hospital};
-    if (pat::tells_for_emergencies(step) || step.get(pat::name_lists, emergencies)) all.insert(emergencies);
+    if (pat::tells_for_emergencies(step, hospital) || step.get(pat::name_lists, emergencies)) all.insert(emergencies);
     if (std::ranges::any_of(open, [&](const pat::GrantView& one) { return one.hospital() == hospital && one.lacks_terms(); })) continue;
     for (const pat::GrantView& grant : open) {
       const pat::NameListKey key{grant.reader(), hospital};
@@ -102,7 +102,8 @@ pat::NameListUpdate list_update(const roles::WriteSet& step, const JudgedRecords
     update.is_followed = is_following_at(given, key.hospital);
     update.may_tell = pat::answer_at(step, given, key.hospital).value_or(false);
   } else {
-    update.is_followed = pat::tells_for_emergencies(step) && !pat::is_excluded(step, key.hospital, roles::subject_of(key.hospital));
+    update.is_followed =
+        pat::tells_for_emergencies(step, key.hospital) && !pat::is_excluded(step, key.hospital, roles::subject_of(key.hospital));
   }
   // Another device may have begun to follow, by a grant that this one does not know yet.
   update.lacks_records = !update.is_followed || has_unloaded_hospital(step);

@@ -242,11 +242,11 @@ TEST_F(SecretsInAWallet, a_list_for_emergencies_has_only_what_the_patient_has_hi
   change([&](WriteSet& one) { exclude_record(one, hidden, true, Sharing::now); });
   update_lists();
   EXPECT_FALSE(request({}));
-  change([&](WriteSet& one) { tell_for_emergencies(one, true); });
+  change([&](WriteSet& one) { tell_for_emergencies(one, true, Sharing::now); });
   update_lists();
   EXPECT_TRUE(listed(NameTagKind::words, "depression", {}) && !listed(NameTagKind::words, "hiv infection", {}));
   const std::uint32_t number = request({})->number;
-  change([&](WriteSet& one) { tell_for_emergencies(one, false); });
+  change([&](WriteSet& one) { tell_for_emergencies(one, false, Sharing::now); });
   update_lists();
   EXPECT_TRUE(request({})->number > number && request({})->names.items.empty());
 }

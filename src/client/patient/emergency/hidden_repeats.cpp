@@ -9,6 +9,7 @@
 #include "core/clinical/text/rtf.h"
 #include "core/roles/patient/consent/name_lists.h"
 #include "core/roles/patient/consent/sharing_choices.h"
+#include "core/roles/patient/records/earlier_logs.h"
 
 namespace caduceus {
 namespace {
@@ -199,7 +200,7 @@ bool RepeatFinder::hide_repeats(roles::WriteSet& step, bool has_all_records, Tim
 
 // A withdrawn repeat stays hidden, since its hospital still has what it said.
 void RepeatFinder::lift_former_repeats(roles::WriteSet& step, const Repeats& found, bool has_all_records, Time now) const {
-  const bool knows_all_causes = has_all_records && !has_erased_hidden_record(step);
+  const bool knows_all_causes = has_all_records && pat::earlier_keys_of(step).are_settled() && !has_erased_hidden_record(step);
   std::set<TransactionHash> read;
   for (std::size_t i = 0; i < first_versions_.size(); ++i) {
     if (is_read(i)) read.insert(first_versions_[i]);

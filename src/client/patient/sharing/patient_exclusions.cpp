@@ -129,7 +129,8 @@ ExclusionsOutput say_exclusions(const Wallet& wallet, Report& report) {
           "In an emergency, doctors will not see what you exclude, and will not be told that anything is missing. If it holds an allergy, a medicine or an illness, or says that one has ended, you may be given the wrong treatment."_t)};
   output.repeats = repeat_rows(step, current);
   say_repeats(wallet, output.repeats, report);
-  output.tells_hospitals = pat::tells_for_emergencies(step);
+  output.tells_hospitals =
+      std::ranges::any_of(pat::visited(step), [&](const Identity& one) { return pat::tells_for_emergencies(step, one); });
   if (output.tells_hospitals)
     report.say(wallet.say("Your hospitals have codes of what you have hidden, and hide new records that repeat it."_t));
   for (const Identity& hospital : pat::visited(step)) {
@@ -230,7 +231,7 @@ Result<Reported<ExclusionsOutput>> exclude(Wallet& wallet, const ExcludeInput& i
   } else {
     choose_target(step, target, true);
   }
-  if (input.tells_hospitals) pat::tell_for_emergencies(step, true);
+  if (input.tells_hospitals) pat::tell_for_emergencies(step, true, wall_clock());
   return carry_out(wallet, step);
 }
 
@@ -261,8 +262,7 @@ Result<Reported<ExclusionsOutput>> include(Wallet& wallet, const IncludeInput& i
   } else if (target) {
     choose_target(step, *target, false);
   }
-  if (pat::tells_for_emergencies(step) && (input.stops_telling || pat::hidden_by_patient(step).empty()))
-    pat::tell_for_emergencies(step, false);
+  if (input.stops_telling || pat::hidden_by_patient(step).empty()) pat::tell_for_emergencies(step, false, wall_clock());
   TRY(Reported<ExclusionsOutput> report, carry_out(wallet, step));
   if (target && target->record && pat::hidden_by_patient(wallet.step()).contains(target->record->htxm())) {
     report.troubles.push_back(

@@ -83,12 +83,12 @@ void use_headings(const clinical::Chart& chart, HidingEffects& found) {
   }
 }
 
-// Returns the hospitals that are not hidden, and do not store all that is.
+// Returns the hospitals that are neither hidden nor told, and do not store all that is.
 std::vector<std::string> hospitals_to_ask_about(const roles::WriteSet& step) {
   std::vector<std::string> all;
-  if (pat::tells_for_emergencies(step)) return all;
   const std::set<TransactionHash> hidden = pat::hidden_by_patient(step);
   for (const Identity& hospital : pat::visited(step)) {
+    if (pat::tells_for_emergencies(step, hospital)) continue;
     const auto is_elsewhere = [&](const TransactionHash& htxm) {
       return step.get(pat::records_by_hash, htxm).value().hospital != hospital;
     };

@@ -11,6 +11,9 @@
 namespace caduceus::roles::patient {
 namespace {
 
+// The hospital only stores this choice.
+Bytes32 told_subject(const Identity& hospital) { return hash({as_bytes("told for emergencies"), encode(hospital)}); }
+
 // The choices survive a recovery and new keys, which the list does not.
 std::uint32_t last_number_due(const WriteSet& step, const Identity& reader, const Identity& hospital) {
   std::uint32_t number = 0;
@@ -44,11 +47,13 @@ bool is_paused(const WriteSet& step, const Identity& reader, const Identity& hos
   return step.get(name_lists, NameListKey{reader, hospital}).value_or(NameList{}).is_paused;
 }
 
-void tell_for_emergencies(WriteSet& step, bool is_wanted) {
-  if (is_wanted != tells_for_emergencies(step)) step.put(hospital_answers, PolicyId{}, is_wanted);
+void tell_for_emergencies(WriteSet& step, bool is_wanted, Time now) {
+  for (const Identity& hospital : visited(step)) {
+    if (is_wanted != tells_for_emergencies(step, hospital)) make_own_choice(step, hospital, told_subject(hospital), is_wanted, now);
+  }
 }
 
-bool tells_for_emergencies(const WriteSet& step) { return step.get(hospital_answers, PolicyId{}).value_or(false); }
+bool tells_for_emergencies(const WriteSet& step, const Identity& hospital) { return is_excluded(step, hospital, told_subject(hospital)); }
 
 std::optional<bool> answer_at(const WriteSet& step, std::span<const GrantView> given, const Identity& hospital) {
   std::optional<bool> answer;

@@ -38,10 +38,11 @@ struct NameList {
 inline constexpr Table<NameListKey, NameList> name_lists{patient_table::name_lists};
 [[nodiscard]] bool is_paused(const WriteSet& step, const Identity& reader, const Identity& hospital);
 
-// Says, for a grant that follows, whether the patient lets its hospital be told. The id of zeros stands for emergencies.
+// Says, for a grant that follows, whether the patient lets its hospital be told.
 inline constexpr Table<PolicyId, bool> hospital_answers{patient_table::hospital_answers};
-void tell_for_emergencies(WriteSet& step, bool is_wanted);
-[[nodiscard]] bool tells_for_emergencies(const WriteSet& step);
+// Gives that answer for emergencies, at all hospitals that are linked now. It is a choice at each of them, so it outlasts new keys.
+void tell_for_emergencies(WriteSet& step, bool is_wanted, Time now);
+[[nodiscard]] bool tells_for_emergencies(const WriteSet& step, const Identity& hospital);
 // Returns the patient's answer for one reader's grants at a hospital, or nothing if none of those that follow has an answer.
 [[nodiscard]] std::optional<bool> answer_at(const WriteSet& step, std::span<const GrantView> given, const Identity& hospital);
 // Stores the answer for those of the grants that follow at the hospital.
