@@ -8,6 +8,7 @@ namespace {
 // Has all that the reader is shown at one look.
 struct GuessersView {
   std::set<Id> named{}, removed{}, shown{}, outdated{}, served{};
+  StopTagView stop_tags{};
 
   friend bool operator==(const GuessersView&, const GuessersView&) = default;
 };
@@ -21,11 +22,15 @@ class GuessedHistory {
   std::vector<GuessersView> play() && {
     constexpr std::uint64_t steps = 20;
     const std::uint64_t granted = 3 + rng_.below(4), withheld = 1 + rng_.below(10);
+    source_ = rng_.below(hospital_count);
+    model_.has_stop_key = true;
+    parties_.send_stop_key();
     parties_.register_patient();
     for (model_.now = 1; model_.now <= steps && report_.why.empty(); ++model_.now) {
       parties_.pass_time();
       if (model_.now == withheld) withhold();
       if (model_.now == granted) grant();
+      if (model_.now == std::max(granted, withheld)) tell_other_hospital();
       if (model_.now < granted) write_ordinary();
       if (model_.now > granted) go_on(model_.now >= withheld);
       if (model_.now >= granted && (one_in(3) || model_.now == steps)) look();
@@ -44,7 +49,8 @@ class GuessedHistory {
     one.time = model_.now;
     model_.hold(one);
     report_.log(model_.now, "with secret " + std::to_string(secret_) + ", record " + std::to_string(model_.records.size()) +
-                                field("author", one.author) + field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) +
+                                field("hospital", one.hospital) + (one.stops_by_name ? " stop" : "") + field("author", one.author) +
+                                field("topic", static_cast<Id>(one.topic)) + field("subject", one.subject) +
                                 field(one.withdraws ? "withdraws" : "corrects", one.replaces) + field("stops", one.stops) +
                                 (one.is_labelled ? " labelled" : "") + (one.is_delayed ? " NOPAT" : ""));
     model_.records.push_back(std::move(one));
@@ -59,30 +65,50 @@ class GuessedHistory {
   // A record that comes after the grant can be withheld only by its label.
   void withhold() {
     for (const Topic topic : {Topic::problems, Topic::medicines})
-      secrets_.insert(store({place, {}, topic, secret_, 0, one_in(2) || !model_.grants.empty()}));
+      secrets_.insert(store({source_, {}, topic, secret_, 0, one_in(2) || !model_.grants.empty()}));
+    // A renewal shows whether a colleague's record has opened the medicine.
+    if (std::ranges::any_of(model_.records, [](const Record& one) { return one.author == colleague; }))
+      store({place, {}, Topic::medicines, secret_});
   }
   void write_ordinary() { store({place, one_in(2) ? std::optional(guesser) : std::nullopt, any_topic(), unused_subject()}); }
 
   void grant() {
     parties_.open_wallet();
-    Permit permit{.holder = guesser, .hospital = place, .time = model_.now, .until = 3 * steps_per_day, .unticked = secrets_};
-    if (!one_in(3)) permit.follows = {Topic::allergies, Topic::medicines, Topic::problems};
-    for (Id r = 0; r < model_.records.size(); ++r) {
-      permit.old.insert(r);
-      if (!secrets_.contains(r)) permit.chosen.insert(r);
+    const bool follows = !one_in(3);
+    for (Id h = 0; h < hospital_count; ++h) {
+      Permit permit{.holder = guesser, .hospital = h, .time = model_.now, .until = 3 * steps_per_day, .unticked = secrets_};
+      if (follows) permit.follows = {Topic::allergies, Topic::medicines, Topic::problems};
+      for (Id r = 0; r < model_.records.size(); ++r) {
+        permit.old.insert(r);
+        if (!secrets_.contains(r) && model_.records[r].hospital == h) permit.chosen.insert(r);
+      }
+      model_.grants.push_back(std::move(permit));
     }
-    report_.log(model_.now, permit.follows.empty() ? "grant" : "grant that follows");
-    model_.grants.push_back(std::move(permit));
+    report_.log(model_.now, follows ? "grant that follows" : "grant");
     parties_.give_grants();
+  }
+  void tell_other_hospital() {
+    const Id other = 1 - source_;
+    if (model_.grants[other].follows.empty()) return;
+    const std::set<Name> names{{Topic::problems, secret_}, {Topic::medicines, secret_}};
+    for (const Name& name : names) model_.grants[other].told.emplace(name, model_.records.size());
+    parties_.open_wallet();
+    parties_.list_names(other, names, Parties::Telling::told);
   }
 
   void go_on(bool is_withheld) {
-    const Id kind = rng_.below(6);
+    const Id kind = rng_.below(7);
     if (kind < 2) return guess({place, guesser, any_topic()});
     if (kind < 4) return change_own();
     if (kind == 4) return write_ordinary();
-    if (is_withheld) return static_cast<void>(store({place, {}, any_topic(), secret_}));
-    prepare_unseen();
+    if (is_withheld) return repeat_secret();
+    // A colleague's record at a hospital that is told later can confirm a guess (docs/reference/limits.md, L30).
+    if (source_ == place) prepare_unseen();
+  }
+  void repeat_secret() {
+    Record one{rng_.below(hospital_count), {}, any_topic(), secret_};
+    one.stops_by_name = one.topic == Topic::medicines && !one_in(3);
+    store(std::move(one));
   }
   void guess(Record one) {
     one.subject = rng_.below(candidates);
@@ -115,22 +141,30 @@ class GuessedHistory {
   void look() {
     const ReaderChart chart = parties_.refresh(guesser);
     GuessersView& view = views_.emplace_back(GuessersView{chart.named, chart.removed, chart.shown, chart.outdated});
-    // A withheld prescription marks a covered one of the same medicine as outdated, as it should.
-    std::erase_if(view.outdated, [&](Id r) { return model_.records[r].author == colleague; });
+    view.stop_tags = parties_.stop_tags_seen();
+    std::erase_if(view.stop_tags.stopped, [&](Id r) { return model_.records[r].author == colleague; });
+    // A withheld prescription or stop marks the line of a covered one of the same medicine as outdated, as it should.
+    for (const Id r : chart.shown) {
+      const Record& one = model_.records[r];
+      if (one.author == colleague) std::erase_if(view.outdated, [&](Id marked) { return model_.records[marked].name() == one.name(); });
+    }
     for (Id r = 0; r < model_.records.size(); ++r) {
-      if (parties_.would_serve(0, r)) view.served.insert(r);
+      const Id g = model_.records[r].hospital;
+      if (parties_.would_serve(g, r)) view.served.insert(r);
       if (model_.records[r].author == guesser) continue;
-      report_.expect(view.served.contains(r) == model_.covers(model_.grants[0], r), "no guess or unseen record changes what a grant covers",
+      report_.expect(view.served.contains(r) == model_.covers(model_.grants[g], r), "no guess or unseen record changes what a grant covers",
                      r);
     }
     report_.log(model_.now, "look named " + listed(view.named) + " removed " + listed(view.removed) + " shown " + listed(view.shown) +
-                                " outdated " + listed(view.outdated) + " served " + listed(view.served));
+                                " outdated " + listed(view.outdated) + " served " + listed(view.served) + " stopped " +
+                                listed(view.stop_tags.stopped) + " confirmed " + listed(view.stop_tags.confirmed));
   }
 
   SeededRng rng_;
   Model model_;
   Parties parties_;
   Id secret_;
+  Id source_ = 0;  // the hospital that has the secret; each has the grant of its own number
   StoryReport& report_;
   std::set<Id> secrets_;
   std::vector<GuessersView> views_;

@@ -10,7 +10,8 @@
 
 namespace caduceus::sim::consent {
 
-inline constexpr auto bugs_of_guesses = std::to_array<std::string_view>({"judge-own-guess", "trust-unseen"});
+inline constexpr auto bugs_of_guesses =
+    std::to_array<std::string_view>({"judge-own-guess", "trust-unseen", "unkeyed-stop-tag", "tag-own-guess"});
 
 // Returns numbers as a story's log shows them: "{2,9}".
 std::string listed(const auto& numbers) {

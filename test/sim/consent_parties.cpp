@@ -27,7 +27,9 @@
 #include "core/roles/hospital/records/opaque_log.h"
 #include "core/roles/hospital/restore/endings_journal.h"
 #include "core/roles/hospital/restore/progress.h"
+#include "core/roles/hospital/state/plain_handlers.h"
 #include "core/roles/patient/audit/author_reads.h"
+#include "core/roles/patient/consent/name_lists.h"
 #include "core/roles/patient/consent/sharing_choices.h"
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/records/late_records.h"
@@ -127,11 +129,16 @@ EmergencyRequest emergency_request(Id reader, const agent::Right& right, const s
   return {kind, scope, right.subject, now, G1::generator(), {std::vector<Bytes32>(places.size())}, no_proof(), people().licences[reader]};
 }
 
+std::string word_for(const Name& name) {
+  const std::string stem{'z', static_cast<char>('a' + name.second / 26), static_cast<char>('a' + name.second % 26)};
+  return stem + (name.first == Topic::problems ? "itis" : "olol");
+}
+std::string ingredient_key(Id medicine) { return "systemic|" + word_for({Topic::medicines, medicine}); }
+
 nlohmann::json resource_of(const Record& record, Id number) {
   const std::string date = record.is_imported ? "2027-01-05" : today;
-  const std::string word{'Z', static_cast<char>('a' + record.subject / 26), static_cast<char>('a' + record.subject % 26)};
-  const nlohmann::json code{{"text", word + (record.topic == Topic::problems ? "itis" : "olol")}};
-  if (record.stops)
+  const nlohmann::json code{{"text", "Z" + word_for({record.topic, record.subject}).substr(1)}};
+  if (record.is_stop())
     return {{"resourceType", "MedicationStatement"}, {"status", "stopped"}, {"medicationCodeableConcept", code}, {"dateAsserted", date}};
   if (record.topic == Topic::medicines)
     return {{"resourceType", "MedicationRequest"},
@@ -178,6 +185,7 @@ std::string Parties::json_of(Id record) const {
   resource["meta"]["versionId"] = std::to_string(record + 1);
   if (one.is_labelled) resource["meta"]["security"][0]["code"] = "R";
   if (one.is_delayed) resource["meta"]["security"].push_back(nlohmann::json{{"code", "NOPAT"}});
+  if (one.mentions) resource["note"][0]["text"] = "Found during treatment for " + word_for({Topic::problems, *one.mentions});
   if (!one.stops) return resource.dump();
   clinical::Source seen;
   seen.id = to_hex(records_[*one.stops].htxm);
@@ -221,6 +229,7 @@ void Parties::store_newest_record() {
                      encryption_factors(people().links[one.hospital].factors(), place.batch, 1).value());
   if (bug_ == "stale-catalogue" && version && one.replaces) step.put(roles::file_versions, the_patient(), *version - 1);
   if (one.is_imported && bug_ != "follow-import") step.put(roles::imported_records, made.htxm, Byte{1});
+  if (one.is_moved && bug_ != "forget-move") step.put(roles::moved_batches, {the_patient(), place.batch}, Byte{1});
   if (one.author) {
     Step own(*agents_.at(*one.author));
     const roles::WrittenRecord written{{}, now(), made.notice.title, made.note.replaces, one.withdraws, place};
@@ -242,6 +251,9 @@ void Parties::analyse(WriteSet& step, const Identity& hospital) const {
     if (record_at(hospital, held.place) == damaged_) return reject(Reject::record_damaged);
     std::string json = records_[record_at(hospital, held.place)].json;
     if (const auto at = json.find("\"R\""); bug_ == "overlook-label" && at != std::string::npos) json[at + 1] = 'N';
+    // Each allergy gets a substance of its own.
+    if (bug_ == "pass-any-allergy" && json.find("AllergyIntolerance") != std::string::npos)
+      json.insert(json.find("olol"), word_for({Topic::allergies, record_at(hospital, held.place)}));
     return SecretBytes(as_bytes(json));
   };
   const auto version = step.get(roles::file_versions, the_patient());
@@ -310,9 +322,29 @@ bool Parties::would_serve(Id grant, Id record) const {
   const Policy& policy = grants_[grant].held.policy;
   const std::array asked{records_[record].notice.place};
   if (!roles::check_covered(view, policy, asked)) return false;
-  const auto open = roles::terms_of(view, policy);
-  CHECK(!open || roles::can_decrypt(*open, asked.front(), roles::circumstances_of(view, policy, *open, asked).front()));
+  CHECK(!is_catalogue_grant(policy) || could_decrypt(grant, record));
   return true;
+}
+
+bool Parties::could_decrypt(Id grant, Id record) const {
+  const WriteSet view(*hospitals_.at(model_.grants[grant].hospital).disk);
+  const Policy& policy = grants_[grant].held.policy;
+  const std::array asked{records_[record].notice.place};
+  const roles::OpenTerms open = roles::terms_of(view, policy).value();
+  return roles::can_decrypt(open, asked.front(), roles::circumstances_of(view, policy, open, asked).front());
+}
+
+void Parties::send_stop_key() {
+  // The key draws nothing from the story's generator, so that it changes no other event.
+  if (bug_ != "unkeyed-stop-tag") stop_key_ = hash({as_bytes("a stop key")});
+  for (Id h = 0; h < hospital_count; ++h) {
+    Hospital& one = hospitals_.at(h);
+    WriteSet step(*one.disk);
+    CHECK(roles::handle({step, people().hospital(h), the_patient(), now(), rng_}, roles::SetStopKey{Wiped(Bytes32(stop_key_)), true})
+              .has_value());
+    one.disk->apply(step);
+    one.backup = copy_of(*one.disk);
+  }
 }
 
 void Parties::register_patient() {
@@ -449,7 +481,7 @@ void Parties::give_grants() {
   constexpr std::array topics{Theirs::allergies, Theirs::medicines, Theirs::problems, Theirs::results};
   const std::span<const Permit> permits = std::span(model_.grants).subspan(grants_.size());
   wallet::ConsentChoice choice{people().holder(permits[0].holder), "step " + std::to_string(model_.now), time_of(permits[0].until), 100};
-  if (permits[0].is_older && bug_ != "widen-older-grant") choice.version = 1;
+  if (bug_ != "widen-older-grant") choice.version = permits[0].version;
   for (const Permit& one : permits) {
     for (const Id r : one.chosen) choice.chosen.insert(name_of(r));
     if (bug_ != "forget-unticked") std::ranges::for_each(one.unticked, [&](Id r) { choice.withheld.insert(name_of(r)); });
@@ -459,6 +491,7 @@ void Parties::give_grants() {
     }
     for (const Topic topic : one.follows) choice.topics |= clinical::bit_of(topics.at(static_cast<Id>(topic)));
     if (!one.follows.empty()) choice.followed.insert(people().hospital(one.hospital));
+    if (one.is_without_records()) choice.included.insert(people().hospital(one.hospital));
   }
   std::vector<wallet::GrantView> made;
   {
@@ -535,6 +568,24 @@ void Parties::hide(Id record, bool is_hidden) {
   tell_choices();
 }
 
+void Parties::list_names(Id grant, const std::set<Name>& names, Telling telling) {
+  const Id h = model_.grants[grant].hospital;
+  const wallet::NameListKey key{grants_[grant].reader(), people().hospital(h)};
+  wallet::NameListUpdate update{.may_tell = telling != Telling::refused, .is_followed = true};
+  update.is_judged = [](const TransactionHash& /*source*/) { return true; };
+  for (const Name& name : names) {
+    update.names.push_back({roles::NameTagKind::words, word_for(name)});
+    if (name.first == Topic::medicines) update.names.push_back({roles::NameTagKind::ingredient, ingredient_key(name.second)});
+  }
+  WriteSet step(*wallet_);
+  CHECK(wallet::update_name_list(step, key, update, now(), rng_).has_value());
+  wallet_->apply(step);
+  if (bug_ != "forget-pause") tell_choices();
+  if (telling != Telling::told) return;
+  Step there(*hospitals_.at(h).disk, &hospitals_.at(h).stamps);
+  CHECK(roles::handle({there, key.hospital, the_patient(), now(), rng_}, wallet::name_list_request(step, key).value()).has_value());
+}
+
 void Parties::open_emergency(Id reader) {
   const roles::DoctorSelf self = people().reader(reader);
   roles::EmergencyCase opened;
@@ -601,9 +652,40 @@ void inject_page_bug(std::string_view bug, roles::CataloguePage& page) {
   if (bug == "keep-gone-record") std::erase_if(page.items.items, [](const roles::CatalogueItem& item) { return !item.terms; });
   if (bug == "drop-outdated-tags") page.outdated_tags = {};
   if (bug == "unnamed-history") page.hold_gaps.has_unseen = false;
+  if (bug == "drop-stop-tags") page.stop_tags.reset();
 }
 
 }  // namespace
+
+void Parties::note_stop_tags(Id reader, const Identity& hospital, roles::CataloguePage& page) {
+  if (!page.stop_tags) return;
+  for (Id r = 0; r < records_.size() && bug_ == "tag-own-guess"; ++r) {
+    const Record& one = model_.records[r];
+    if (one.author == reader && one.topic == Topic::medicines && people().hospital(one.hospital) == hospital)
+      page.stop_tags->medicines.items.push_back(
+          {records_[r].notice.place, 0, roles::stop_tag(SecretKey(stop_key_), ingredient_key(one.subject))});
+  }
+  sent_stop_tags_.emplace_back(hospital, *page.stop_tags);
+}
+
+StopTagView Parties::stop_tags_seen() const {
+  StopTagView view;
+  std::set<roles::StopTag> stopped;
+  for (const auto& [hospital, tags] : sent_stop_tags_) {
+    stopped.insert(tags.stopped.items.begin(), tags.stopped.items.end());
+    view.lengths.insert(tags.stopped.items.size());
+  }
+  for (const auto& [hospital, tags] : sent_stop_tags_) {
+    for (const roles::TaggedMedicine& one : tags.medicines.items) {
+      view.tagged.insert(record_at(hospital, one.record));
+      if (stopped.contains(one.tag)) view.stopped.insert(record_at(hospital, one.record));
+    }
+  }
+  for (const Record& one : model_.records) {
+    if (stopped.contains(roles::stop_tag(SecretKey(Bytes32{}), ingredient_key(one.subject)))) view.confirmed.insert(one.subject);
+  }
+  return view;
+}
 
 void Parties::list(Id reader, const agent::RightKey& key, std::size_t pages, ReaderChart& found) {
   constexpr std::size_t endless = 200;
@@ -627,6 +709,7 @@ void Parties::list(Id reader, const agent::RightKey& key, std::size_t pages, Rea
     }
     --pages;
     inject_page_bug(bug_, *page);
+    note_stop_tags(reader, key.hospital, *page);
     goes_on = agent::take_result(step, key, query, *std::move(page), now());
   }
 }
@@ -670,11 +753,20 @@ void read_hospitals(const agent::ChartBasis& basis, ReaderChart& found) {
     if (known.unreadable > 0) found.hospitals_with_unreadable.insert(people().number_of(hospital));
     if (known.hold_gaps.omits_confidential) found.hospitals_without_confidential.insert(people().number_of(hospital));
     if (known.has_waiting_history) found.hospitals_with_waiting_history.insert(people().number_of(hospital));
+    if (known.shares_nothing) found.unshared_hospitals.insert(people().number_of(hospital));
     if (known.cutoff) found.cut_off_hospitals.insert(people().number_of(hospital));
   }
   for (const auto& [hospital, note] : basis.notes) {
     if (note.death.holds()) found.hospitals_with_death.insert(people().number_of(hospital));
     if (basis.suspended.contains(hospital)) found.suspended_hospitals.insert(people().number_of(hospital));
+  }
+}
+
+// A chart takes the gaps of an emergency from its listings.
+void read_emergency_gaps(const WriteSet& view, const agent::ChartBasis& basis, ReaderChart& found) {
+  for (const agent::Right& right : agent::rights_of(view, the_patient())) {
+    if (basis.emergency == right.subject && right.listing.unreadable > 0)
+      found.hospitals_with_unreadable.insert(people().number_of(right.key.hospital));
   }
 }
 
@@ -718,6 +810,7 @@ ReaderChart Parties::refresh(Id reader, std::size_t pages) {
   }
   for (const auto& [kind, some] : apart) fetch(reader, WriteSet(disk).get(agent::reader_rights, kind.first).value(), some);
   read_chart(wanted.empty() ? listed : basis(), found);
+  read_emergency_gaps(WriteSet(disk), listed, found);
   return found;
 }
 

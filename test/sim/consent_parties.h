@@ -37,6 +37,7 @@ struct ReaderChart {
   std::set<Id> outdated{};
   std::set<Id> silent_hospitals{};
   std::set<Id> cut_off_hospitals{};
+  std::set<Id> unshared_hospitals{};  // whose grants have no records
   std::set<Id> hospitals_with_waiting_history{};
   std::set<Id> undiscussed{};
   std::set<Id> released_by_deadline{};
@@ -46,6 +47,16 @@ struct ReaderChart {
   bool lacks_records = false;  // that it once had
   bool waits_for_urgent = false;
   std::size_t round_trips = 0;  // at the slowest hospital
+};
+
+// What a reader can learn from all the stop tags that it was ever sent, without the patient's key.
+struct StopTagView {
+  std::set<Id> tagged{};  // records
+  std::set<Id> stopped{};  // those of them whose tag is among the stopped ones
+  std::set<Id> confirmed{};  // the medicines whose tag under a key that everybody knows is among them
+  std::set<std::size_t> lengths{};  // of the lists of stopped tags
+
+  friend bool operator==(const StopTagView&, const StopTagView&) = default;
 };
 
 class Parties {
@@ -64,7 +75,11 @@ class Parties {
   void restore(Id hospital);
   // Asks for a record under a grant that has been shown, whether or not it is listed.
   [[nodiscard]] bool would_serve(Id grant, Id record) const;
+  // Says whether the reader could decrypt a record if the hospital sent it. REQUIRES: the catalogue grant has been shown.
+  [[nodiscard]] bool could_decrypt(Id grant, Id record) const;
 
+  // Gives both hospitals the stop key, as part of their first backups.
+  void send_stop_key();
   // Gives both hospitals the register entry, with the model's representative.
   void register_patient();
   // Lets both hospitals act on the deadlines that have come.
@@ -87,11 +102,15 @@ class Parties {
   void release(Id grant, Id record);
   void answer_history(Id holder, Id last);
   void hide(Id record, bool is_hidden);
+  enum class Telling : std::uint8_t { told, lost, refused };
+  // Has the wallet list the names that a grant's hospital has to look for. REQUIRES: register_patient().
+  void list_names(Id grant, const std::set<Name>& names, Telling telling);
 
   void open_emergency(Id reader);
   void restore_reader(Id reader);
   // Lists up to this many pages of each right, and fetches what they name.
   [[nodiscard]] ReaderChart refresh(Id reader, std::size_t pages = SIZE_MAX);
+  [[nodiscard]] StopTagView stop_tags_seen() const;
 
   // Returns the reads that were served, without those of which a restore has left no trace outside SUP.
   [[nodiscard]] std::set<Read> served_reads() const;
@@ -131,6 +150,7 @@ class Parties {
   // Says whether the hospital repeats the stamp of a right, which then gets no query.
   [[nodiscard]] bool confirm_by_stamp(Id reader, const roles::agent::Right& right);
   void list(Id reader, const roles::agent::RightKey& key, std::size_t pages, ReaderChart& found);
+  void note_stop_tags(Id reader, const Identity& hospital, roles::CataloguePage& page);
   void fetch(Id reader, const roles::agent::Right& right, const RecordPlaces& places);
   void read_chart(const roles::agent::ChartBasis& basis, ReaderChart& found) const;
 
@@ -146,6 +166,8 @@ class Parties {
   std::vector<roles::patient::GrantView> grants_;
   std::map<Bytes32, Id> grants_by_policy_;
   std::set<Read> reported_;
+  Bytes32 stop_key_{};
+  std::vector<std::pair<Identity, roles::StopTags>> sent_stop_tags_;  // with their hospitals
 };
 
 }  // namespace caduceus::sim::consent

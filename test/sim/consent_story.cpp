@@ -2,6 +2,7 @@
 
 #include "test/sim/consent_guesses.h"
 #include "test/sim/consent_parties.h"
+#include "test/sim/consent_secrets.h"
 
 namespace caduceus::sim::consent {
 namespace {
@@ -15,7 +16,10 @@ class Story {
         answers_(seed ^ UINT8_MAX),
         parties_(model_, ~seed, bug),
         has_holds_(seed % 8 == 0),
-        has_life_(has_holds_ || seed % 8 == 6) {}
+        has_life_(has_holds_ || seed % 8 == 6) {
+    model_.has_stop_key = seed % 5 != 0;
+    if (model_.has_stop_key) parties_.send_stop_key();
+  }
 
   StoryReport play() && {
     constexpr std::uint64_t steps = 72;  // within one day, which is the date of all records that are not imported
@@ -237,10 +241,10 @@ class Story {
     for (Id h = 0; h < hospital_count; ++h) {
       Permit permit = terms;
       permit.hospital = h;
-      permit.is_older = model_.now % 4 == 0;
+      permit.version = std::min(1 + static_cast<int>(model_.now % 4), 3);
       if (!permit.is_list && !one_in(4)) permit.follows = topics;
       choose_records(permit, topics);
-      if (!permit.chosen.empty() || !permit.follows.empty()) {
+      if (!permit.is_without_records()) {
         add_permit(std::move(permit));
       } else if (holder == team_of(h)) {
         at_team = std::move(permit);
@@ -253,7 +257,7 @@ class Story {
   void add_permit(Permit permit) {
     log("grant " + std::to_string(model_.grants.size()) + field("holder", permit.holder) + field("hospital", permit.hospital) +
         field("until", permit.until) + (permit.is_list ? " list" : " follows=" + listed(permit.follows)) +
-        (permit.is_older ? " older" : "") + " chosen=" + listed(permit.chosen) + " unticked=" + listed(permit.unticked));
+        " version=" + std::to_string(permit.version) + " chosen=" + listed(permit.chosen) + " unticked=" + listed(permit.unticked));
     model_.grants.push_back(std::move(permit));
   }
   void answer_history() {
@@ -294,7 +298,7 @@ class Story {
     Permit& permit = model_.grants[*g];
     const auto r =
         offered_record([&](Id one) { return at(one).hospital == permit.hospital && !at(one).is_lost && !model_.covers(permit, one); });
-    if (!r) return;
+    if (!r || permit.is_without_records()) return;
     log("release" + field("grant", g) + field("record", r));
     choose(permit, *r);
     parties_.release(*g, *r);
@@ -378,12 +382,17 @@ class Story {
       for (std::optional version = r; version > damaged; version = at(*version).replaces) has_label = has_label || at(*version).has_label();
       const bool is_missed =
           has_label && model_.first_version(r) == model_.first_version(damaged) && chart.without_correction.contains(damaged);
-      const bool is_counted = !had_.at(reader).contains(r) && (is_missed || chart.hospitals_with_unreadable.contains(at(r).hospital));
+      // An emergency needs no analysis until the patient hides something, so the reader may have had a record that cannot be judged now.
+      const bool is_new = !had_.at(reader).contains(r) || (model_.in_emergency.contains(reader) && hides_any_at(at(r).hospital));
+      const bool is_counted = is_new && (is_missed || chart.hospitals_with_unreadable.contains(at(r).hospital));
       expect(chart.shown.contains(r) || (r == damaged && chart.damaged.contains(r)) || is_counted,
              "damage takes no record from a reader, and what it keeps back is named or counted", r);
     }
     had_.at(reader) = chart.shown;
     parties_.repair();
+  }
+  [[nodiscard]] bool hides_any_at(Id hospital) const {
+    return std::ranges::any_of(model_.records, [&](const Record& one) { return one.hospital == hospital && one.hidden_at; });
   }
   void check_pages(Id reader, const ReaderChart& chart) {
     for (const Id r : chart.named) expect(model_.may_see(reader, r), "a catalogue names only what the reader may see", r);
@@ -488,8 +497,15 @@ class Story {
   [[nodiscard]] bool must_learn_of(Id reader, Id s) const {
     return std::ranges::any_of(model_.grants, [&](const Permit& one) {
       if (!model_.holds(reader, one) || one.hospital != model_.records[s].hospital) return false;
-      return !one.follows.empty() || (!one.is_list && !one.is_older && !one.old.contains(s) && !model_.records[s].is_confidential);
+      return !one.follows.empty() || (!one.is_list && one.version > 1 && !one.old.contains(s) && !model_.records[s].is_confidential);
     });
+  }
+
+  // A prescription of the reader may be a guess, so only the wallet marks it for a stop at another hospital.
+  bool must_learn_in_emergency(Id reader, Id r, Id s) {
+    if (!model_.in_emergency.contains(reader) || std::ranges::any_of(model_.memberships, &Membership::has_left)) return false;
+    if (at(r).is_lost || !parties_.is_up(at(r).hospital) || !model_.covers(Model::emergency_of(reader, at(r).hospital), r)) return false;
+    return at(r).hospital == at(s).hospital || (model_.has_stop_key && at(r).author != reader);
   }
 
   void check_medicine(Id reader, const ReaderChart& chart, Id r) {
@@ -505,7 +521,7 @@ class Story {
       if (chart.shown.contains(s)) {
         expect(!heads_line, "a stop ends every later version of its medicine", r);
       } else if (heads_line && model_.is_current(s) && !model_.is_replaced(s, true) && parties_.is_up(at(s).hospital) &&
-                 must_learn_of(reader, s)) {
+                 (must_learn_of(reader, s) || must_learn_in_emergency(reader, r, s))) {
         expect(chart.outdated.contains(r), "a medicine whose stop is held back may be outdated", r);
       }
     }
@@ -517,11 +533,15 @@ class Story {
       return expect(chart.silent_hospitals.contains(permit.hospital) || chart.suspended_hospitals.contains(permit.hospital),
                     "a silent hospital is a gap", g);
     if (!follows(reader, permit.hospital))
-      expect(chart.cut_off_hospitals.contains(permit.hospital), "a grant that does not follow has a cutoff", g);
+      expect(chart.cut_off_hospitals.contains(permit.hospital) ||
+                 (permit.is_without_records() && chart.unshared_hospitals.contains(permit.hospital)),
+             "a grant that does not follow has a cutoff, or shares nothing", g);
     for (Id r = 0; r < model_.records.size(); ++r) {
       if (at(r).hospital != permit.hospital || at(r).is_lost || at(r).is_erased) continue;
       const bool is_covered = model_.covers(permit, r);
       expect(parties_.would_serve(g, r) == is_covered, is_covered ? "a covered record is served" : "no other record is served", r);
+      if (!permit.is_list && model_.is_closed(permit, r))
+        expect(!parties_.could_decrypt(g, r), "a record that was left out, or its correction, cannot be decrypted", r);
     }
   }
 
@@ -570,9 +590,11 @@ class Story {
 }  // namespace
 
 StoryReport play_story(std::uint64_t seed, std::string_view bug) {
-  // Only the guesses may find their bugs, so that a failure shows that they work.
-  StoryReport report = Story(seed, std::ranges::count(bugs_of_guesses, bug) > 0 ? "" : bug).play();
-  if (report.why.empty()) play_guesses(seed, bug, report);
+  // Only its own story may find a bug, so that a failure shows that this story works.
+  const bool is_of_guesses = std::ranges::count(bugs_of_guesses, bug) > 0, is_of_secrets = std::ranges::count(bugs_of_secrets, bug) > 0;
+  StoryReport report = Story(seed, is_of_guesses || is_of_secrets ? "" : bug).play();
+  if (report.why.empty()) play_secrets(seed, is_of_secrets ? bug : "", report);
+  if (report.why.empty()) play_guesses(seed, is_of_secrets ? "" : bug, report);
   return report;
 }
 

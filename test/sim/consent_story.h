@@ -14,7 +14,8 @@ inline constexpr auto injected_bugs = std::to_array<std::string_view>(
      "keep-gone-record", "drop-earlier-versions", "drop-outdated-tags", "hide-outage",         "unlogged-read",
      "admit-any-staff",  "unnamed-damage",        "deliver-held",       "miss-late-release",   "tell-representative",
      "outlast-majority", "keep-suspended-copies", "never-leave",        "feed-overrules-desk", "widen-older-grant",
-     "unnamed-history",  "judge-own-guess",       "trust-unseen"});
+     "unnamed-history",  "judge-own-guess",       "trust-unseen",       "unkeyed-stop-tag",    "tag-own-guess",
+     "pass-any-allergy", "forget-move",           "forget-pause",       "drop-stop-tags"});
 
 // `bug` is one of injected_bugs, or empty.
 [[nodiscard]] StoryReport play_story(std::uint64_t seed, std::string_view bug);

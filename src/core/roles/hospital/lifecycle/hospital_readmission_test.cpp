@@ -85,7 +85,7 @@ TEST_F(readmission, lets_one_visit_take_the_place_of_the_pinned_one) {
   deliver(3, 0);
   deliver(2, 1);
   const TransactionHash erased = *read().get(records_by_place, {self, {1, 2}});
-  EXPECT_FALSE(was_moved(read(), hospital.signing.identity, *read().get(held_records, erased)));
+  EXPECT_FALSE(was_moved(read(), employer.signing.identity, *read().get(held_records, erased)));
   step([&](WriteSet& writes) { record_erasure(writes, sign_erasure(ppub, hospital.signing, erased, now, "order", rng)); });
   Visitor again = visitor(patient);
   EXPECT_EQ(hello(again).error(), Reject::agreement_pinned);
@@ -110,7 +110,7 @@ TEST_F(readmission, lets_one_visit_take_the_place_of_the_pinned_one) {
     const HeldRecord held = *read().get(held_records, records[i].htxm);
     EXPECT_EQ(hash_of(held.terms), records[i].htxm);
     EXPECT_EQ(held.batch_size, 6U);
-    EXPECT_TRUE(was_moved(read(), hospital.signing.identity, held));
+    EXPECT_TRUE(was_moved(read(), employer.signing.identity, held));
     if (!held.is_erased) {
       EXPECT_EQ(held.factor.expose().encode(), factors[i].expose().encode());
     }
