@@ -37,12 +37,6 @@ const after =
 /** A reader who has once been allowed a word is shown it again without a right. Any other reader learns it. */
 const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': pattern });
 
-const isInEmergency = ({ command = '' }: Sighting) => /doctor emergency|--case|-emergency$/.test(command);
-/** The word can have come by a repeat or a stop at another hospital than the entry's. A stop also repeats the dose. */
-const isToldElsewhere = ({ fact }: MedicalRecord, { word = fact.name }: Sighting, fits = (_: MedicalRecord) => true) =>
-  fact.records.some(
-    (one) => one.hospital !== entryOf(fact).hospital && fits(one) && (one.role === 'stop' || word === one.word || word === fact.name),
-  );
 const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
   steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
 const newKeys = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'];
@@ -64,22 +58,6 @@ const sharesProduct = about(
 );
 
 export const knownFaults: KnownFault[] = [
-  // What the patient hides
-  {
-    id: 'repeat-proposed-after-restored-access',
-    what: 'After restored access, the app shares the repeats of a secret whose own hospital the patient has not visited yet.',
-    patterns: disclosure(
-      about(
-        (record, sighting) =>
-          !isInEmergency(sighting) &&
-          isToldElsewhere(record, sighting) &&
-          sighting.truth.consents.some(({ withheld, unmoved }) => withheld.has(record.fact) && unmoved.has(entryOf(record.fact).hospital)),
-      ),
-    ),
-    example: `join; addHospital at=h2 how=desk; feed at=h2 via=put kind=medicine label=sensitive; mention at=h1;
-      feed at=h1 via=put kind=allergy label=none; restoreAccess; consent to=staff-h3 follows=no`,
-  },
-
   // New keys, and ended rights
   {
     id: 'search-after-new-keys',

@@ -8,7 +8,7 @@ import type { GivenGrant } from '../../../web/src/api_types.ts';
 import { Refused } from '../actor.ts';
 import { checkCopy } from '../checks.ts';
 import type { Family } from '../family.ts';
-import { type Consent, type Doctor, endOf, type Fact, isSecret, isWorthSharing, type Person, storedOf } from '../truth.ts';
+import { type Consent, type Doctor, endOf, entryOf, type Fact, isSecret, isWorthSharing, type Person, storedOf } from '../truth.ts';
 import {
   canDecide,
   checkIn,
@@ -32,7 +32,7 @@ const answers = ['unshared', 'told'] as const;
 interface Selection {
   args: { without?: number; add?: number; others?: (typeof answers)[number] };
   weight: number;
-  options(): Promise<{ without?: string; add?: string; 'without-updates'?: boolean }>;
+  options(): Promise<{ without?: string; add?: string; seen?: string; 'without-updates'?: boolean }>;
   apply(consent: Consent): void;
 }
 
@@ -74,13 +74,22 @@ function draft(family: Family, person: Person, terms: Terms, selection: Selectio
 const hasContent = ({ ticked, followed, answers: given }: Consent) =>
   [...ticked].some(isWorthSharing) || [...followed].some((hospital) => (given.get(hospital)?.newRecords ?? 'must') === 'must');
 
+/** The app cannot judge by the records of a hospital that waits for a visit, so it shares nothing until the patient has checked the proposal. */
+function afterChecking(family: Family, person: Person, all: Selection[]): Selection[] {
+  if ([...person.links.keys()].every((hospital) => hasMoved(person, hospital))) return all;
+  // A patient who has a secret there heeds the warning.
+  if (family.truth.factsOf(person).some((fact) => isSecret(fact) && !hasMoved(person, entryOf(fact).hospital))) return [];
+  const seen = async () => (await family.app(person).do('patient proposal', { all: true })).seen;
+  return all.map((one) => ({ ...one, options: async () => ({ ...(await one.options()), seen: await seen() }) }));
+}
+
 /** The ways in which the patient can agree to these terms, with both answers if the app has to ask about other hospitals. */
 function selections(family: Family, person: Person, terms: Terms): Selection[] {
   const withAnswers = (one: Selection) =>
     family.truth.concernedHospitals(draft(family, person, terms, one)).length > 0
       ? answers.map((others) => ({ ...one, args: { ...one.args, others }, weight: one.weight / 2 }))
       : [one];
-  return ticks(family, person)
+  return afterChecking(family, person, ticks(family, person))
     .flatMap(withAnswers)
     .filter((selection) => hasContent(draft(family, person, terms, selection)));
 }

@@ -95,7 +95,7 @@ function Answer({ to: request, onGranted }: { to: PatientRequestRow; onGranted: 
   const records = report?.records ?? [];
   const { chosen, input, fields, brief } = useSelection(question, records, (one) => one.proposed);
   const [wantsChoice, setWantsChoice] = useHistoryState("choosing", false);
-  const isBrief = !wantsChoice && records.some((one) => (request.scope ? one.proposed : !isApart(one)));
+  const isBrief = !wantsChoice && records.some((one) => !one.caution && (request.scope ? one.proposed : !isApart(one)));
   const following = useFollowing({ owner: question, isScoped: !!request.scope, asked: { question }, proposal: report, chosen });
   const [terms, setTerms] = useHistoryState<Terms>("terms", { hours, uses });
   const [isDenying, setDenying] = useState(false);

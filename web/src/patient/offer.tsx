@@ -174,7 +174,7 @@ function NewTerms({ of: offer, onGranted }: { of: SharingOfferRow; onGranted: (c
           beside={<Decline of={offer} />}
         >
           <p>{sayConsent("shared", { n: chosen.size, time: formatTime(old.expires) })}</p>
-          {chosen.size > 0 && brief}
+          {(chosen.size > 0 || records.some((one) => one.caution)) && brief}
           {following.fields}
         </ShareForm>
       ) : (

@@ -7,6 +7,7 @@ import { hospitalName } from "../names.ts";
 import { Button, Notice, Tick } from "../parts/index.ts";
 import { useHistoryState } from "../route.ts";
 import { say as sayConsent, tell as tellConsent } from "../words/consent.ts";
+import { say as sayFollowing } from "../words/following.ts";
 import { say } from "../words/patient.ts";
 import { BriefDisclosures, Disclosures } from "./disclosures.tsx";
 import { useReport } from "./operations.ts";
@@ -34,17 +35,24 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
   const chosen = new Set(picked.map((one) => one.record));
   const lacking = [...new Set(picked.flatMap((one) => one.updated_by))].filter((name) => !chosen.has(name));
   const isWaived = lacking.every((name) => waived.includes(name));
+  const caution = records.find((one) => one.caution)?.caution;
+  const [hasChecked, setChecked] = useState(false);
   const input = (mayBeEmpty: boolean) => {
+    if (caution && !hasChecked) throw new Error(sayFollowing("check_first"));
     if (chosen.size === 0 && !mayBeEmpty) throw new Error(say("choose_some"));
     if (!isWaived) throw new Error(sayConsent("decide_updates"));
     const without = records.filter((one) => one.proposed && !chosen.has(one.record)).map((one) => one.record);
     return { records: [...chosen].join(",") || "none", without: without.join(","), "without-updates": lacking.length > 0 };
   };
-  const caution = records.find((one) => one.caution)?.caution;
   const hidden = picked.filter((one) => one.hidden).map((one) => one.title);
   const withWarnings = (choice: ComponentChildren) => (
     <>
-      {caution && <Notice tone="warning">{caution}</Notice>}
+      {caution && (
+        <Notice tone="warning">
+          <p>{caution}</p>
+          <Tick label={sayFollowing("checked")} isTicked={hasChecked} onTick={setChecked} />
+        </Notice>
+      )}
       {hidden.length > 0 && <Notice tone="warning">{tellConsent("awaits_erasure", { titles: formatList(hidden) })}</Notice>}
       {picked
         .filter((one) => one.for_safety)
@@ -74,7 +82,9 @@ export function useSelection(owner: string, records: ProposedRecord[], isPresele
     </>,
   );
   const Brief = records.some((one) => one.proposed) ? BriefDisclosures : SelectAll;
-  return { chosen, isWaived, input, fields, brief: withWarnings(<Brief of={records} chosen={chosen} onChoose={setChosen} />) };
+  // Records that the wallet could not judge are always listed.
+  const brief = caution ? fields : withWarnings(<Brief of={records} chosen={chosen} onChoose={setChosen} />);
+  return { chosen, isDecided: isWaived && (!caution || hasChecked), input, fields, brief };
 }
 
 // Stands in for a proposal. Whoever selects all is told of every record that stays out.

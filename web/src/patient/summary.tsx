@@ -33,7 +33,7 @@ function ChosenSummary({ owner, records }: { owner: string; records: ProposedRec
   const { chosen } = selection;
   const [isChoosing, setChoosing] = useKept("choosing", true);
   // A new record may call for another decision, such as the stop of a chosen medicine.
-  const needsDecision = chosen.size === 0 || !selection.isWaived;
+  const needsDecision = chosen.size === 0 || !selection.isDecided;
   useEffect(() => {
     if (needsDecision) setChoosing(true);
   }, [needsDecision]);

@@ -39,6 +39,8 @@ export const { say, tell, table } = wordsOf({
     "Choose at least one topic under “Which new records?”, and one hospital under “Which hospitals?”.",
     "请在“共享哪些新病历？”中至少选择一个类别，并在“包括哪些医院？”中至少选择一家医院。",
   ],
+  checked: ["I have checked the records that I share", "我已核对要共享的病历"],
+  check_first: ["Check each record first, and then tick the box in the warning above.", "请先逐份核对病历，再勾选上方警告中的确认框。"],
   only_new: ["Share only new records", "仅共享今后的新病历"],
   follows: ["New records from {hospitals} are added: {topics}.", "{hospitals}的以下新病历会自动加入：{topics}。"],
   does_not_follow: ["New records are not added.", "新病历不会自动加入。"],

@@ -8,6 +8,7 @@
 #include "core/roles/consent_request.h"
 #include "core/roles/patient/account/patient_succession.h"
 #include "core/roles/patient/consent/sharing_choices.h"
+#include "core/roles/patient/records/earlier_logs.h"
 #include "core/roles/records/desk_notice.h"
 
 namespace caduceus {
@@ -245,7 +246,7 @@ std::vector<ProposedRecord> proposal_for(const roles::WriteSet& step, const Judg
     row.note = clinical::joined({proposal_note(judged, row, one, left_out.contains(i) && !is_sensitive),
                                  content_note(language, judged.is_partly_read(i), one.has_text)},
                                 " ");
-    if ((row.proposed || scope.hospital) && !caution.empty()) row.caution = caution;
+    if (!caution.empty()) row.caution = caution;
     const std::string instant = record_instant(summary.records[i].notice.title.value, source.date, source.written, entries[i]);
     if (!instant.empty()) row.instant.emplace(instant);
     row.topics = clinical::topic_keys_of(one.topics);
@@ -408,10 +409,14 @@ std::string unloaded_warning(const roles::WriteSet& step, Language language) {
   for (const Identity& one : pat::visited(step)) {
     if (is_unloaded(step, one) || pat::is_partly_loaded(step, one)) hospitals.push_back(held_names(step).display_name(one, language));
   }
+  for (const Identity& one : pat::earlier_keys_of(step).waiting) {
+    const std::string name = held_names(step).display_name(one, language);
+    if (std::ranges::count(hospitals, name) == 0) hospitals.push_back(name);
+  }
   if (hospitals.empty()) return "";
   return say(
       language,
-      "Your records at {0} are not all on this device. Another record may name a condition that you hid there: check each one before you share it."_t,
+      "Your records at {0} are not all on this device. Another record, even a new one, may name a condition that you hid there: check each one before you share it."_t,
       {clinical::Formatter(language).list(hospitals)});
 }
 

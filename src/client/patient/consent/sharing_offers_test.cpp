@@ -2,6 +2,7 @@
 
 #include "client/patient/records/record_readings.h"
 #include "core/clinical/read/original.h"
+#include "core/roles/patient/records/earlier_logs.h"
 #include "core/roles/patient/records/record_queue.h"
 #include "test/consenting_wallet.h"
 
@@ -37,6 +38,15 @@ TEST_F(OffersToShare, a_proposal_warns_while_a_hospital_is_not_loaded) {
     stall_queue(one, hospital_id);
   });
   EXPECT_NE(proposal_in(view()).at(0).caution.value().find("a condition that you hid there"), std::string::npos);
+}
+
+TEST_F(OffersToShare, a_proposal_warns_while_a_hospital_has_records_under_earlier_keys) {
+  arrives(allergy("Latex"));
+  HeldEarlierLog log;
+  log.standing.names.items.push_back({{Role::patient, {"earlier"}, 1}, true});
+  log.standing.has_waiting_file = true;
+  change([&](WriteSet& one) { one.put(earlier_logs, world.employer.signing.identity, log); });
+  EXPECT_NE(proposal_in(view()).at(0).caution.value().find("st-luke"), std::string::npos);
 }
 
 TEST_F(OffersToShare, have_a_later_allergy_or_stop_until_the_patient_decides) {
