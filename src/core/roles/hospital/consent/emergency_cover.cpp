@@ -66,6 +66,11 @@ class EmergencyRepeats {
   }
 
  private:
+  // The facts of a record that was damaged before its analysis say nothing, and no analysis helps until it is repaired.
+  [[nodiscard]] bool is_unread(std::size_t i) const {
+    return file_.facts(i) == nullptr || (file_.records()[i].damage && file_.facts(i)->is_unreadable);
+  }
+
   // No record can repeat a later one, so the records before the first hidden one never wait.
   void leave_out_unjudged() {
     std::uint64_t hidden_from = has_name_tags(step_, file_.patient(), std::nullopt) ? 0 : UINT64_MAX;
@@ -73,17 +78,17 @@ class EmergencyRepeats {
     for (std::size_t i = 0; i < order_.size(); ++i) {
       if (!is_hidden_by_choice(file_.records()[i])) continue;
       hidden_from = std::min(hidden_from, order_[i]);
-      if (file_.facts(i) == nullptr) blind_from = std::min(blind_from, order_[i]);
+      if (is_unread(i)) blind_from = std::min(blind_from, order_[i]);
+      if (file_.facts(i) == nullptr) cover_.awaits_analysis = true;
     }
-    cover_.awaits_analysis = blind_from != UINT64_MAX;
     for (std::size_t i = 0; i < order_.size(); ++i) {
       RecordCover& one = cover_.records[i];
       const FileRecord& record = file_.records()[i];
       if (!one.is_in || one.may_be_guess || record.is_erased || emergency_standing(record) != clinical::Standing::ordinary) continue;
       const bool is_analysed = file_.facts(i) != nullptr && tagged_[i].has_value();
-      if (order_[i] < (is_analysed ? blind_from : hidden_from)) continue;
+      if (order_[i] < (is_analysed && !is_unread(i) ? blind_from : hidden_from)) continue;
       one = {.held_back = HeldBackReason::unreadable};
-      cover_.awaits_analysis = true;
+      if (!is_analysed) cover_.awaits_analysis = true;
     }
   }
 
