@@ -294,7 +294,7 @@ async function aMovedAlertWaits() {
   // Each front desk has also filed a notice about the new keys.
   await net.untilAppHas(who, 5);
   const [offer] = await net.offers(who, 'held_back');
-  const moved = await net.numberOf(who, 'Latex');
+  const moved = (await net.app(who, 'summary')).allergies.find(({ name }) => name === 'Latex').record;
   assert(offer.history.includes(moved), JSON.stringify(offer));
   await net.app(who, 'extend', offer.grant, '--records', moved);
   await net.untilChartHas(who, garcia, { allergies: ['Latex', 'Peanut'], alerts: [] }, /Hepatitis/);
