@@ -25,6 +25,16 @@ bool is_among_names(const clinical::HiddenName& one, const clinical::RecordFacts
          });
 }
 
+// A sender may drop the label when it corrects a record, which keeps its protection all the same.
+std::set<TransactionHash> labelled_earlier_versions(const roles::WriteSet& step, const PatientSummary& summary) {
+  std::set<TransactionHash> all;
+  for (std::size_t i = 0; i < summary.records.size(); ++i) {
+    if (!summary.chart.sources[i].feeds_chart() && clinical::is_sensitive_record(summary.json_of(step, i)))
+      all.insert(summary.records[i].htxm());
+  }
+  return all;
+}
+
 }  // namespace
 
 bool is_sensitive_source(const PatientSummary& summary, std::size_t source, std::string_view text,
@@ -42,12 +52,17 @@ JudgedRecords::JudgedRecords(const roles::WriteSet& step, LongRecords long_recor
       facts_(summary_->chart),
       now_(now) {
   const std::set<TransactionHash> hidden = pat::hidden_by_patient(step);
+  const std::set<TransactionHash> labelled = labelled_earlier_versions(step, *summary_);
+  const auto was_labelled = [&](const TransactionHash& htxm) {
+    const auto is_labelled = [&](const TransactionHash& version) { return labelled.contains(version); };
+    return !labelled.empty() && std::ranges::any_of(pat::versions_up_to(step, htxm), is_labelled);
+  };
   for (std::size_t i = 0; i < summary_->records.size(); ++i) {
     const clinical::Source& source = summary_->chart.sources[i];
     if (!source.feeds_chart() || source.content != clinical::Content::not_fetched) read_.insert(summary_->records[i].htxm());
     if (!source.feeds_chart()) continue;
     const std::string json = source.content == clinical::Content::fhir ? summary_->json_of(step, i) : "";
-    if (is_sensitive_source(*summary_, i, json, hidden)) sensitive_.insert(i);
+    if (is_sensitive_source(*summary_, i, json, hidden) || was_labelled(summary_->records[i].htxm())) sensitive_.insert(i);
     if (clinical::is_partly_read(json)) partly_read_.insert(i);
   }
 }
@@ -115,7 +130,8 @@ std::vector<pat::SensitiveName> JudgedRecords::names_to_tell(const clinical::Sta
   if (sensitive_.empty()) return all;
   const auto is_there = [&](std::size_t source) { return summary_->records[source].name().hospital == hospital; };
   const std::set<clinical::RecordFacts::Name> known = names_hidden_at(standings, purpose, hospital);
-  for (const clinical::HiddenName& one : judge(standings, purpose).hidden_names()) {
+  const clinical::DisclosureJudge whole = judge(standings, purpose);
+  for (const clinical::HiddenName& one : whole.hidden_names()) {
     const std::size_t source = one.source.value(), cause = one.cause.value_or(source);
     if ((is_there(source) && is_there(cause)) || is_among_names(one, facts_.of(source), known)) continue;
     const TransactionHash htxm = summary_->records[cause].htxm();
@@ -123,6 +139,14 @@ std::vector<pat::SensitiveName> JudgedRecords::names_to_tell(const clinical::Sta
     if (is_medicine) all.push_back({roles::NameTagKind::ingredient, one.name.value, htxm});
     std::string words = clinical::name_in_words(is_medicine ? clinical::mentionable_substance(one.name.value) : one.name.value);
     if (!words.empty()) all.push_back({roles::NameTagKind::words, std::move(words), htxm});
+  }
+  // The hospital would take an allergy that the reader has from elsewhere for a new one, and so let its record pass with the secret.
+  for (std::size_t i = 0; i < summary_->records.size() && !all.empty(); ++i) {
+    if (is_there(i) || !whole.reader_has(i)) continue;
+    for (const clinical::RecordFacts::Names& allergy : facts_.of(i).allergies.items) {
+      for (const clinical::RecordFacts::Name& key : allergy.items)
+        all.push_back({roles::NameTagKind::ingredient, clinical::known_allergy_name(key).value, summary_->records[i].htxm()});
+    }
   }
   return all;
 }

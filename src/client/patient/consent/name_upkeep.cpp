@@ -111,6 +111,17 @@ pat::NameListUpdate list_update(const roles::WriteSet& step, const JudgedRecords
   return update;
 }
 
+// A patient who has let the other hospitals be told is not asked again about the hospital that has the secret itself.
+bool needs_no_question(const roles::WriteSet& step, std::span<const pat::GrantView> given, const Identity& hospital,
+                       std::span<const pat::SensitiveName> names) {
+  const auto is_told = [&](const pat::GrantView& one) { return pat::answer_at(step, given, one.hospital()) == true; };
+  const auto is_from_own_secret = [&](const pat::SensitiveName& one) {
+    return one.name.starts_with(clinical::known_allergy_name({}).value) ||
+           step.get(pat::records_by_hash, one.source).value().hospital == hospital;
+  };
+  return !pat::answer_at(step, given, hospital) && std::ranges::any_of(given, is_told) && std::ranges::all_of(names, is_from_own_secret);
+}
+
 // The terms of a grant know a record that was left out only by its earlier number. Once it is taken back, it hides its names again.
 void take_back_moved_copies(roles::WriteSet& step, const JudgedRecords& judged, std::span<const pat::GrantView> given, Time now) {
   const Identity& reader = given.front().reader();
@@ -212,6 +223,7 @@ Result<void> update_name_lists(roles::WriteSet& step, const JudgedRecords* judge
         standings[key.reader] = key.reader ? judged->for_reader(step, {*key.reader}) : judged->for_emergencies(step);
       const auto purpose = key.reader ? clinical::JudgedFor::consent : clinical::JudgedFor::emergency;
       update.names = judged->names_to_tell(standings.at(key.reader), purpose, key.hospital);
+      if (key.reader && needs_no_question(step, by_reader[*key.reader], key.hospital, update.names)) update.may_tell = true;
     }
     if (const auto updated = pat::update_name_list(step, key, update, now, rng); !updated)
       return tl::unexpected(Failure::of(updated.error()));

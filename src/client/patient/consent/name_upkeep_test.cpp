@@ -113,6 +113,43 @@ TEST_F(SecretsInAWallet, a_tick_opens_the_names_but_a_sensitive_record_always_ne
   EXPECT_FALSE(row_of(renewal).proposed);
 }
 
+TEST_F(SecretsInAWallet, a_correction_without_the_label_stays_sensitive) {
+  const HeldRecord secret = arrives(condition("Gambling disorder", label));
+  const HeldRecord correction = arrives(condition("Gambling disorder"), &secret);
+  EXPECT_TRUE(!row_of(correction).proposed && row_of(correction).sensitive);
+  EXPECT_TRUE(row_of(arrives(condition("Gambling disorder"))).repeat);
+}
+
+TEST_F(SecretsInAWallet, a_told_hospital_learns_which_allergies_are_not_new) {
+  const HeldRecord latex = arrives_at_clinic("{'resourceType':'AllergyIntolerance','code':{'text':'Latex'}}");
+  const auto told = [&](const ConsentChoice& choice) {
+    const JudgedRecords records = judged();
+    std::set<std::string> all;
+    for (const SensitiveName& one : records.names_to_tell(records.for_reader(view(), choice), clinical::JudgedFor::consent, hospital_id))
+      all.insert(one.name);
+    return all;
+  };
+  EXPECT_TRUE(told(choice_of({latex.name()})).empty()) << "without a secret";
+  arrives_at_clinic(condition("Gout", label));
+  EXPECT_THAT(told(choice_of({latex.name()})), testing::ElementsAre("allergy|latex", "gout"));
+  EXPECT_THAT(told(choice_of({})), testing::ElementsAre("gout"));
+}
+
+TEST_F(SecretsInAWallet, the_secrets_own_hospital_is_not_paused_once_another_is_told) {
+  arrives(condition("Alcohol use disorder", label));
+  ConsentChoice choice = choice_of({}, clinical::all_topics);
+  choice.followed = {hospital_id, clinic_id};
+  const std::vector<GrantView> given = must(give(choice));
+  change([&](WriteSet& one) { note_answer(one, given, clinic_id, true); });
+  arrives_at_clinic(medicine("Nalmefene", ",'reasonCode':[{'text':'Alcohol use disorder'}]"));
+  update_lists();
+  EXPECT_FALSE(is_paused(view(), doctor_id, hospital_id));
+  EXPECT_TRUE(listed(NameTagKind::words, "nalmefene", doctor_id));
+  arrives_at_clinic(condition("Gout", label));
+  update_lists();
+  EXPECT_TRUE(is_paused(view(), doctor_id, hospital_id)) << "nobody has asked about the clinic's secret";
+}
+
 TEST_F(SecretsInAWallet, a_second_consent_hides_no_more) {
   const HeldRecord secret = arrives(condition("HIV infection", label));
   const HeldRecord visit = arrives(bundle(condition("HIV infection"), condition("Knee sprain")));

@@ -54,7 +54,7 @@ constexpr auto reason_rules = [] {
       {unavailable, Do::retry, "Some records were not available ({2})."_t},
       {urgent_loading, Do::retry, "Allergies, medicines and critical results are not fully loaded yet."_t},
       {index_loading, Do::retry, "Only a part of the emergency index has been read."_t},
-      {waiting_history, Do::ask_patient, "{0} has earlier records, and the patient has not yet said whether to share them."_t},
+      {waiting_history, Do::ask_patient, "{0} has further records, and the patient has not yet said whether to share them."_t},
       {not_released, Do::ask_consent, "{0} had not released every record to the patient when this consent was given."_t},
       {too_many, Do::ask_hospital, "{0} has more records than one emergency can list, so the oldest are missing."_t},
       {loading, Do::none, "Records not loaded yet: {2}."_t},

@@ -4,7 +4,6 @@
 #include <numeric>
 #include <tuple>
 
-#include "core/clinical/merge/record_days.h"
 #include "core/clinical/select/ingredients.h"
 #include "core/clinical/text/names.h"
 
@@ -19,18 +18,9 @@ std::string spelled_substance(const Entry& medicine, const std::string& key) {
   return at == std::string::npos ? without_tag(medicine.name) : medicine.name.substr(at, substance.size());
 }
 
-// Returns, in milliseconds, when a record was made: on its date of recording if it was signed much later, as imported history is, and
-// otherwise when it was signed. A date alone does not order the records of one day, and may be in any time zone.
-std::uint64_t time_of_making(const Source& source, std::span<const Entry> entries, const RecordFacts& facts) {
-  Seconds recorded = facts.recorded ? static_cast<Seconds>(*facts.recorded) : source.written;
-  // A list of old orders may come with a new diagnosis that has no date.
-  for (const Entry& entry : entries) {
-    if (is_lasting(entry) && !entry.lineage.asserted)
-      recorded = std::max(recorded, is_visit_reason(entry) ? seconds_of(entry.time).value_or(source.written) : source.written);
-  }
-  const bool is_history = recorded + (2 * one_day) < source.written;
-  return static_cast<std::uint64_t>(
-      std::max<Seconds>(is_history ? recorded * 1000 : (source.written * 1000) + source.written_millisecond, 0));
+// The dates in a record do not count. History that arrives late would otherwise open the names of a record that is already withheld.
+std::uint64_t millisecond_of_signing(const Source& source) {
+  return static_cast<std::uint64_t>(std::max<Seconds>((source.written * 1000) + source.written_millisecond, 0));
 }
 
 // A hospital judges by record numbers. So that the wallet agrees with it, no record comes before a withheld one that its hospital stored
@@ -72,10 +62,9 @@ ChartFacts::ChartFacts(const Chart& chart) : chart_(&chart), facts_(facts_of_sou
 std::vector<JudgedRecord> ChartFacts::judged(const Standings& standings) const {
   std::vector<JudgedRecord> all;
   all.reserve(facts_.size());
-  const auto entries = entries_by_source(*chart_);
   for (std::size_t i = 0; i < facts_.size(); ++i) {
     const Source& source = chart_->sources[i];
-    JudgedRecord& one = all.emplace_back(JudgedRecord{&facts_[i], i, time_of_making(source, entries[i], facts_[i])});
+    JudgedRecord& one = all.emplace_back(JudgedRecord{&facts_[i], i, millisecond_of_signing(source)});
     if (const auto found = standings.find(i); found != standings.end()) one.standing = found->second;
     if (!source.feeds_chart()) one.standing = Standing::absent;
     one.is_by_reader = source.is_own;

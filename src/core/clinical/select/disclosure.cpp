@@ -10,6 +10,8 @@
 namespace caduceus::clinical {
 namespace {
 
+constexpr std::string_view known_allergy_prefix = "allergy|";
+
 bool is_listed_name(const RecordFacts::Names& names, const RecordFacts::Name& name) { return std::ranges::count(names.items, name) > 0; }
 
 // "HIV" is in the diagnosis or reason "HIV infection".
@@ -41,6 +43,8 @@ void for_each_stated_name(const RecordFacts& facts, const std::function<void(con
 }
 
 }  // namespace
+
+RecordFacts::Name known_allergy_name(const RecordFacts::Name& key) { return {std::string(known_allergy_prefix) + key.value}; }
 
 bool Disclosure::names_problem() const {
   return std::ranges::any_of(names, [](const HiddenName& one) { return one.kind != NameKind::medicine; });
@@ -277,6 +281,7 @@ std::vector<HiddenName> DisclosureJudge::hidden_names_in(std::size_t i, bool is_
 
 void DisclosureJudge::add_names_hidden_elsewhere(std::size_t i, bool is_version, std::vector<HiddenName>& found) const {
   for (const Name& name : records_[i].hidden_elsewhere.items) {
+    if (name.value.starts_with(known_allergy_prefix)) continue;
     const auto had_it = [&](std::size_t earlier) { return is_listed_name(records_[earlier].hidden_elsewhere, name); };
     if (known_.ticked_elsewhere.contains(name) || (is_version && std::ranges::any_of(links_[i].version_of, had_it))) continue;
     // The keys of the record's own medicines tell a cream from a tablet, which their words do not.
@@ -314,7 +319,9 @@ std::optional<HiddenName> DisclosureJudge::hidden(const Ingredient& ingredient, 
 
 bool DisclosureJudge::has_new_allergy(std::size_t record) const {
   const auto is_new = [&](const RecordFacts::Names& allergy) {
-    return std::ranges::none_of(allergy.items, [&](const Name& key) { return first_holder(known_.allergies, key).has_value(); });
+    return std::ranges::none_of(allergy.items, [&](const Name& key) {
+      return first_holder(known_.allergies, key) || is_listed_name(records_[record].hidden_elsewhere, known_allergy_name(key));
+    });
   };
   return std::ranges::any_of(facts(record).allergies.items, is_new);
 }

@@ -35,6 +35,9 @@ enum class Standing : std::uint8_t {
   absent,    // It takes no part, as a confidential record does.
 };
 
+// Returns the name by which JudgedRecord::hidden_elsewhere says that the reader has the allergy with this key from another hospital.
+[[nodiscard]] RecordFacts::Name known_allergy_name(const RecordFacts::Name& key);
+
 struct JudgedRecord {
   const RecordFacts* facts = nullptr;  // never null; it outlives the judge
   std::uint64_t number = 0;  // by which facts name it

@@ -270,11 +270,11 @@ TEST(disclosure, a_repeat_is_mixed_if_the_reader_would_lose_other_care_with_it) 
   EXPECT_THAT(DisclosureJudge(file.records, {JudgedFor::emergency}).mixed_repeats(), ElementsAre(testing::Pair(4U, ElementsAre(1U, 2U))));
 }
 
-TEST(disclosure, a_wallet_orders_other_hospitals_history_by_its_dates) {
+TEST(disclosure, history_that_arrives_later_opens_no_name) {
   const std::string old = diagnosed("Gout", "'recordedDate':'2015-03-01',");
-  EXPECT_EQ(in_wallet(chart_from({diagnosed("Gout"), {old, "h2"}}), as_withheld({0})), "wx");
+  EXPECT_EQ(in_wallet(chart_from({diagnosed("Gout"), {old, "h2"}}), as_withheld({0})), "w-");
   EXPECT_EQ(verdicts({diagnosed("Gout"), old}), "w-");
-  EXPECT_EQ(in_wallet(chart_from({{old, "h2"}, old}), as_withheld({1})), "-w") << "A copy keeps the date of its original.";
+  EXPECT_EQ(in_wallet(chart_from({{old, "h2"}, old}), as_withheld({1})), "xw");
   EXPECT_EQ(in_wallet(chart_from({diagnosed("Gout"), {diagnosed("Gout", "'recordedDate':'2026-12-26',"), "h2"}}), as_withheld({0})), "w-");
 }
 

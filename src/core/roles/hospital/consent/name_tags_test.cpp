@@ -45,6 +45,14 @@ TEST_F(NameTagsTest, ARecordWithATaggedNameIsHeldBack) {
   EXPECT_FALSE(ask()->hold_gaps.has_unseen);
 }
 
+TEST_F(NameTagsTest, AnAllergyThatTheReaderHasFromElsewhereLetsNoSecretPass) {
+  follow();
+  tell(1, {words("buprenorphine"), {name_tag(key(), NameTagKind::ingredient, "allergy|latex")}});
+  const std::string note = "'note':[{'text':'takes buprenorphine'}],";
+  for (const std::string& one : {allergy_to("Latex", note), allergy_to("Iodine", note), allergy_to("Latex")}) write(one);
+  EXPECT_EQ(states(), "-xx");
+}
+
 TEST_F(NameTagsTest, AListAppliesOnlyToItsReader) {
   follow();
   tell(hospital, 1, {words("gout")});

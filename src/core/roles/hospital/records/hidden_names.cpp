@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/clinical/read/mentions.h"
+#include "core/clinical/select/disclosure.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/grant_messages.h"
 #include "core/roles/hospital/records/history.h"
@@ -143,6 +144,12 @@ void NameSearch::search_next(const clinical::RecordFacts& facts, std::string_vie
   }
   for (const clinical::RecordFacts::Ingredient& one : facts.ingredients.items) {
     for (const auto& key : one.keys.items) test(NameTagKind::ingredient, key.value, key.value);
+  }
+  for (const clinical::RecordFacts::Names& allergy : facts.allergies.items) {
+    for (const auto& key : allergy.items) {
+      const std::string name = clinical::known_allergy_name(key).value;
+      test(NameTagKind::ingredient, name, name);
+    }
   }
   clinical::for_each_word_run(words, [&](std::string_view run) { test(NameTagKind::words, run, run); });
 }
