@@ -77,6 +77,11 @@ std::vector<clinical::SourceReason> gaps_of_index(const roles::EmergencyCase& op
   return gaps;
 }
 
+clinical::SourceReason lack_in_list(const roles::CaseHospital& hospital, std::uint32_t unlisted) {
+  if (unlisted > 0) return clinical::SourceReason::not_given;
+  return hospital.is_all ? clinical::SourceReason::none : clinical::SourceReason::too_many;
+}
+
 }  // namespace
 
 Result<roles::EmergencyCase> case_named(const DoctorSession& session, const std::string& text) {
@@ -181,8 +186,8 @@ std::vector<HospitalStanding> standings_of(const roles::WriteSet& view, const ro
     if (const auto gap = gap_at(view, opened, one, right, rights))
       add(one.hospital, "no_answer", gap->reason, gap->as_of, {}, gap->left_out);
     const std::uint32_t unlisted = right.listing.unreadable;
-    const clinical::SourceReason lack = unlisted > 0 ? not_given : one.is_all ? none : too_many;
-    if (one.state == roles::ListState::answered) add(one.hospital, "answered", lack, one.as_of, right.newer, unlisted);
+    if (one.state == roles::ListState::answered)
+      add(one.hospital, "answered", lack_in_list(one, unlisted), one.as_of, right.newer, unlisted);
     if (one.state == roles::ListState::older_release) add(one.hospital, "older_release", not_listed);
     add(one.hospital, "no_answer", not_listed);
   }

@@ -111,6 +111,10 @@ pat::NameListUpdate list_update(const roles::WriteSet& step, const JudgedRecords
   return update;
 }
 
+clinical::Standings standings_for_list(const roles::WriteSet& step, const JudgedRecords& judged, const pat::NameListKey& key) {
+  return key.reader ? judged.for_reader(step, {*key.reader}) : judged.for_emergencies(step);
+}
+
 // A patient who has let the other hospitals be told is not asked again about the hospital that has the secret itself.
 bool needs_no_question(const roles::WriteSet& step, std::span<const pat::GrantView> given, const Identity& hospital,
                        std::span<const pat::SensitiveName> names) {
@@ -219,11 +223,10 @@ Result<void> update_name_lists(roles::WriteSet& step, const JudgedRecords* judge
       std::erase_if(given, [&](const pat::GrantView& one) { return one.hospital() != key.hospital || pat::has_lapsed(step, one); });
     pat::NameListUpdate update = list_update(step, judged, key, given);
     if (update.is_followed && judged != nullptr) {
-      if (!standings.contains(key.reader))
-        standings[key.reader] = key.reader ? judged->for_reader(step, {*key.reader}) : judged->for_emergencies(step);
+      if (!standings.contains(key.reader)) standings[key.reader] = standings_for_list(step, *judged, key);
       const auto purpose = key.reader ? clinical::JudgedFor::consent : clinical::JudgedFor::emergency;
       update.names = judged->names_to_tell(standings.at(key.reader), purpose, key.hospital);
-      if (key.reader && needs_no_question(step, by_reader[*key.reader], key.hospital, update.names)) update.may_tell = true;
+      update.may_tell |= key.reader && needs_no_question(step, by_reader[*key.reader], key.hospital, update.names);
     }
     if (const auto updated = pat::update_name_list(step, key, update, now, rng); !updated)
       return tl::unexpected(Failure::of(updated.error()));

@@ -51,12 +51,7 @@ class EarlierChoices {
       remove_repeats(unticked, all);
       withheld_.merge(unticked);
       for (const pat::GrantView& grant : given) remove_shared(grant);
-      const pat::RecordNames for_safety = pat::chosen_for_safety(step_, given);
-      for (const pat::GrantView& grant : given) {
-        for (const RecordPlace& place : grant.chosen()) {
-          if (!for_safety.contains({grant.hospital(), place})) ticked_.insert(record_of(grant, place));
-        }
-      }
+      add_ticked(given);
     }
     for (std::size_t i = 0; i < summary_.records.size(); ++i) {
       if (withheld_.contains(first_version_of(summary_.records[i].name()))) all.insert(i);
@@ -65,6 +60,15 @@ class EarlierChoices {
   }
 
  private:
+  void add_ticked(std::span<const pat::GrantView> given) {
+    const pat::RecordNames for_safety = pat::chosen_for_safety(step_, given);
+    for (const pat::GrantView& grant : given) {
+      for (const RecordPlace& place : grant.chosen()) {
+        if (!for_safety.contains({grant.hospital(), place})) ticked_.insert(record_of(grant, place));
+      }
+    }
+  }
+
   // The app had unticked the repeats itself. If they counted as left out, each consent would hide more names than the one before.
   void remove_repeats(pat::RecordNames& unticked, const std::set<std::size_t>& taken_back) const {
     if (unticked.empty() || (withheld_.empty() && taken_back.empty() && judged_.sensitive().empty())) return;

@@ -51,8 +51,8 @@ struct Source {
   bool is_letter = false;  // Its hospital says that it is no FHIR, so the chart would not read it even if it were fetched.
   bool mentions_allergy = false;  // in the text of a letter
   bool is_partly_read = false;  // by the readers of an earlier release
-  std::optional<std::size_t> visit{};  // in a chart: the index in Chart::visits of the stay or visit that it belongs to
   std::uint16_t written_millisecond = 0;  // within the second `written`; it orders the records of different hospitals for the judge
+  std::optional<std::size_t> visit{};  // in a chart: the index in Chart::visits of the stay or visit that it belongs to
 
   // Returns within what the record's ids, lists and stays count. What the patient provides is apart from every hospital.
   [[nodiscard]] const std::string& scope() const;

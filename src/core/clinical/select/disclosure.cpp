@@ -27,6 +27,18 @@ bool stops_a_medicine(const RecordFacts& facts) {
   return !std::ranges::all_of(facts.ingredients.items, &RecordFacts::Ingredient::is_given);
 }
 
+void add_given_medicines(const RecordFacts& facts, std::set<RecordFacts::Name>& keys) {
+  for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
+    if (one.is_given) keys.insert(one.keys.items.begin(), one.keys.items.end());
+  }
+}
+
+void add_alert_keys(const RecordFacts& facts, std::set<std::uint64_t>& keys) {
+  for (const RankedEntry& entry : facts.ranked.items) {
+    if (entry.rank == Rank::alert) keys.insert(entry.key);
+  }
+}
+
 template <class Key>
 std::optional<std::size_t> first_holder(const std::map<Key, std::set<std::size_t>>& holders, const Key& key) {
   const auto found = holders.find(key);
@@ -170,9 +182,10 @@ bool DisclosureJudge::keep_back(std::size_t i) {
   const Disclosure found = assess(i, false);
   if (found.passes()) return false;
   bool has_changed = !std::exchange(state.is_kept_back, true);
+  const std::optional<std::size_t> cause = found.is_withheld ? std::optional(i) : found.cause;
   const auto hide = [&](Hiders& hiders, const RecordFacts::Names& names) {
     for (const Name& name : names.items) {
-      const auto [place, is_new] = hiders.try_emplace(name, Hider{i, found.is_withheld ? std::optional(i) : found.cause});
+      const auto [place, is_new] = hiders.try_emplace(name, Hider{i, cause});
       if (is_new || (place->second.source != i && std::exchange(place->second.is_alone, false))) has_changed = true;
     }
   };
@@ -376,12 +389,8 @@ std::map<std::size_t, std::set<std::uint32_t>> DisclosureJudge::mixed_repeats() 
   std::set<std::uint64_t> alerts;  // that the reader has, or the patient has hidden
   for (std::size_t i = 0; i < records_.size(); ++i) {
     const bool is_had = states_[i].is_had && !states_[i].is_replaced;
-    for (const Ingredient& one : facts(i).ingredients.items) {
-      if (is_had && one.is_given) medicines.insert(one.keys.items.begin(), one.keys.items.end());
-    }
-    for (const RankedEntry& entry : facts(i).ranked.items) {
-      if (entry.rank == Rank::alert && (is_had || states_[i].verdict.is_withheld)) alerts.insert(entry.key);
-    }
+    if (is_had) add_given_medicines(facts(i), medicines);
+    if (is_had || states_[i].verdict.is_withheld) add_alert_keys(facts(i), alerts);
   }
   std::map<std::size_t, std::set<std::uint32_t>> mixed;
   for (std::size_t i = 0; i < records_.size(); ++i) {

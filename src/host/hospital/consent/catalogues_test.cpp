@@ -1,6 +1,8 @@
 // Tests catalogues, reads under catalogue grants, authors' reads and care teams at the records port.
 #include "host/hospital/consent/catalogues.h"
 
+#include <gmock/gmock.h>
+
 #include "core/clinical/read/form_record.h"
 #include "core/clinical/read/topics.h"
 #include "core/clinical/text/base64.h"

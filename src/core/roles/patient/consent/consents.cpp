@@ -37,7 +37,7 @@ Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Id
       withheld.after = place;
       next = place.index < record.notice.batch_size ? RecordPlace{place.batch, place.index + 1} : RecordPlace{place.batch + 1, 1};
     }
-    const bool hides_names = choice.withheld.contains(name) && !(choice.version >= 3 && choice.repeats.contains(name));
+    const bool hides_names = choice.withheld.contains(name) && (choice.version < 3 || !choice.repeats.contains(name));
     if (!choice.chosen.contains(name) && (hides_names || !withheld.is_old(place))) named.push_back(record.htxm());
     return true;
   });
