@@ -43,10 +43,10 @@ struct Record {
   std::uint64_t released = 0;  // It waits for a clinician until then.
   bool is_confidential = false;  // It is kept from the child's representative.
   bool was_discussed = false;  // A doctor released it before its deadline.
-  std::set<Id> answered_for{};  // The patient has answered for these holders about the history up to this record.
   bool stops_by_name = false;  // It stops its medicine without naming a record, as a hospital's system does.
-  std::optional<Id> mentions{};  // a problem, in the note of an allergy
   bool is_moved = false;
+  std::set<Id> answered_for{};  // The patient has answered for these holders about the history up to this record.
+  std::optional<Id> mentions{};  // a problem, in the note of an allergy
 
   [[nodiscard]] bool is_stop() const { return stops || stops_by_name; }
   [[nodiscard]] bool states(const Name& name) const { return names_subject() && name == Name(topic, subject); }
