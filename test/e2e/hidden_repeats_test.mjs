@@ -97,10 +97,15 @@ async function thePatientDecidesAboutAMixedRepeat(browser) {
   await look(app, 'hide');
   await app.confirm('Yes, hide');
   await app.sees('This record is hidden in emergencies');
-  assert.deepEqual(states(await net.app(who, 'exclusions')), [`${here} left_out`, `${again} hidden`, `${there} visible`]);
+  assert.deepEqual(states(await net.app(who, 'exclusions')), [`${here} left_out`, `${again} hidden`, `${there} left_out`]);
+  const waiting = await emergencyChart(who, /\bHIV\b|dolutegravir|cotrimoxazole/i);
+  assert.deepEqual(
+    waiting.sources.hospitals.map(({ reason }) => reason),
+    ['not_given', 'not_given'],
+  );
 
   await app.to('Home');
-  await card('Dolutegravir').getByText('doctors can see it').waitFor();
+  await card('Dolutegravir').getByText('doctors do not see it').waitFor();
   await look(app, 'questions');
   await app.button('Hide it too', card('Dolutegravir')).click();
   await card('Dolutegravir').waitFor({ state: 'detached' });

@@ -260,7 +260,7 @@ async function aMixedRepeatIsAGapInAnEmergency() {
   await inEmergencies(who, 'h1', (chart, seen) => {
     reasons.push(chart.sources.hospitals.find(({ hospital }) => hospital === 'h1').reason);
     assert.deepEqual(namesOf(chart.allergies), ['Latex']);
-    assert.equal(chart.sources.alert.action, 'retry');
+    assert.equal(chart.sources.alert.action, reasons.length === 1 ? 'ask_hospital' : 'retry');
     assert.doesNotMatch(seen, /\bHIV\b/);
   });
   assert.deepEqual(reasons, ['not_given', 'excerpt_partial']);

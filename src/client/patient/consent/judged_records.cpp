@@ -25,6 +25,18 @@ bool is_among_names(const clinical::HiddenName& one, const clinical::RecordFacts
          });
 }
 
+void add_forms_of(const clinical::HiddenName& hidden, const TransactionHash& source, std::vector<pat::SensitiveName>& all) {
+  const std::string& name = hidden.name.value;
+  const bool is_medicine = hidden.kind == clinical::NameKind::medicine;
+  const clinical::SoughtWords words(is_medicine ? clinical::mentionable_substance(name) : name);
+  if (is_medicine) all.push_back({roles::NameTagKind::ingredient, name, source});
+  if (is_medicine && !words.shorter.empty())
+    all.push_back({roles::NameTagKind::ingredient, name.substr(0, name.size() - words.whole.size()) + words.shorter, source});
+  for (const std::string& form : {words.whole, words.shorter}) {
+    if (std::string run = clinical::name_in_words(form); !run.empty()) all.push_back({roles::NameTagKind::words, std::move(run), source});
+  }
+}
+
 // A sender may drop the label when it corrects a record, which keeps its protection all the same.
 std::set<TransactionHash> labelled_earlier_versions(const roles::WriteSet& step, const PatientSummary& summary) {
   std::set<TransactionHash> all;
@@ -135,10 +147,7 @@ std::vector<pat::SensitiveName> JudgedRecords::names_to_tell(const clinical::Sta
     const std::size_t source = one.source.value(), cause = one.cause.value_or(source);
     if ((is_there(source) && is_there(cause)) || is_among_names(one, facts_.of(source), known)) continue;
     const TransactionHash htxm = summary_->records[cause].htxm();
-    const bool is_medicine = one.kind == clinical::NameKind::medicine;
-    if (is_medicine) all.push_back({roles::NameTagKind::ingredient, one.name.value, htxm});
-    std::string words = clinical::name_in_words(is_medicine ? clinical::mentionable_substance(one.name.value) : one.name.value);
-    if (!words.empty()) all.push_back({roles::NameTagKind::words, std::move(words), htxm});
+    add_forms_of(one, htxm, all);
   }
   // The hospital would take an allergy that the reader has from elsewhere for a new one, and so let its record pass with the secret.
   for (std::size_t i = 0; i < summary_->records.size() && !all.empty(); ++i) {

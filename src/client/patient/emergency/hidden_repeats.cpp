@@ -27,6 +27,10 @@ pat::FoundRepeat::Names stored_names(const clinical::Texts& texts) {
 // A hospital that refuses the stop key does not look for repeats.
 bool looks_for_repeats(const roles::WriteSet& step, const Identity& hospital) { return has_acknowledged_stop_key(step, hospital); }
 
+bool can_be_gap(const roles::WriteSet& step, const pat::HeldRecord& repeat, bool is_forbidden) {
+  return !is_forbidden && looks_for_repeats(step, repeat.name().hospital);
+}
+
 bool has_tags_for(const roles::WriteSet& step, const pat::RecordName& repeat, const TransactionHash& cause) {
   const pat::NameList list = step.get(pat::name_lists, pat::NameListKey{{}, repeat.hospital}).value_or(pat::NameList{});
   const auto applies = [&](const pat::ListedName& one) { return one.source == cause && one.name.applies_to(repeat.place); };
@@ -124,24 +128,29 @@ std::map<std::size_t, clinical::Disclosure> RepeatFinder::left_out_by_hospitals(
   return all;
 }
 
-// Returns what doctors would miss with each repeat. That includes a stop whose entry stays visible at a hospital that cannot mark it.
-std::map<std::size_t, clinical::Texts> RepeatFinder::dangers(const roles::WriteSet& step, const clinical::DisclosureJudge& judge) const {
+// Returns what doctors would miss with each repeat. A gap cannot stand in for an allergy, or for a stop whose entry stays visible at a
+// hospital that cannot mark it.
+std::map<std::size_t, RepeatFinder::Dangers> RepeatFinder::dangers(const roles::WriteSet& step,
+                                                                   const clinical::DisclosureJudge& judge) const {
   const std::vector<clinical::Entry>& entries = summary().chart.entries;
   const auto mixed = judge.mixed_repeats();
-  std::map<std::size_t, clinical::Texts> all;
+  std::map<std::size_t, Dangers> all;
+  const auto add = [&](std::size_t source, const clinical::Entry& entry, bool forbids_gap) {
+    all[source].names.push_back(entry.name);
+    all[source].forbids_gap |= forbids_gap;
+  };
   for (const clinical::Entry& entry : entries) {
     const auto found = mixed.find(entry.source);
     // A new allergy lets a repeat pass, unless the repeat is a correction.
     const bool is_corrected_allergy =
         entry.kind == clinical::Kind::allergy && !entry.is_denial && first_versions_[entry.source] != record(entry.source).htxm();
     if (is_corrected_allergy || (found != mixed.end() && found->second.contains(static_cast<std::uint32_t>(entry.position))))
-      all[entry.source].push_back(entry.name);
+      add(entry.source, entry, is_corrected_allergy);
   }
   for (const clinical::EntryUpdate& stop : stops_across_hospitals(summary())) {
     const std::size_t source = entries[stop.entry].source;
     const bool stays = judge.reader_has(source) || mixed.contains(source);
-    if (stays && !has_acknowledged_stop_key(step, record(source).name().hospital))
-      all[entries[stop.by].source].push_back(entries[stop.entry].name);
+    if (stays && !has_acknowledged_stop_key(step, record(source).name().hospital)) add(entries[stop.by].source, entries[stop.entry], true);
   }
   return all;
 }
@@ -168,9 +177,9 @@ RepeatFinder::Repeats RepeatFinder::repeats(const roles::WriteSet& step) const {
     const clinical::Disclosure& verdict = corrected.contains(i) ? corrected.at(i) : is_repeat ? judge.verdict(i) : left_out.at(i);
     pat::FoundRepeat& one = all[i];
     one.names = stored_names(judged_.facts().shown(verdict.names));
-    one.dangers = stored_names(lost[i]);
-    one.needs_answer = (!is_repeat || !lost[i].empty()) && !pat::has_agreed_to_hide(step, record(i));
-    one.is_left_out = left_out.contains(i);
+    one.dangers = stored_names(lost[i].names);
+    one.needs_answer = (!is_repeat || !lost[i].names.empty()) && !pat::has_agreed_to_hide(step, record(i));
+    one.is_left_out = left_out.contains(i) || (one.needs_answer && can_be_gap(step, record(i), lost[i].forbids_gap));
     if (!verdict.cause) continue;
     one.cause = first_versions_[*verdict.cause];
     one.is_left_out = one.is_left_out || has_tags_for(step, record(i).name(), record(*verdict.cause).htxm());
@@ -186,13 +195,16 @@ bool RepeatFinder::hide_repeats(roles::WriteSet& step, bool has_all_records, Tim
   for (const auto& [i, repeat] : found) {
     step.put(pat::found_repeats, first_versions_[i], repeat);
     std::size_t& left = room[record(i).name().hospital];
-    const bool is_hidden = pat::is_hidden_as_repeat(step, first_versions_[i]);
-    if (is_hidden && repeat.needs_answer && has_all_records) pat::hide_as_repeat(step, record(i), false, now);
-    if (is_hidden || repeat.needs_answer) continue;
-    has_room = has_room && left > 0;
-    if (left == 0) continue;
-    --left;
-    pat::hide_as_repeat(step, record(i), true, now);
+    const bool is_marked = pat::is_hidden_as_repeat(step, first_versions_[i]);
+    const bool is_shown = repeat.needs_answer && !repeat.is_left_out;
+    if (!is_marked && !is_shown) {
+      has_room = has_room && left > 0;
+      if (left == 0) continue;
+      --left;
+    }
+    // A device that is behind shows nothing that another one has hidden.
+    if (repeat.needs_answer && (is_marked ? !has_all_records : is_shown)) continue;
+    repeat.needs_answer && !is_shown ? pat::await_answer_about(step, record(i), now) : pat::hide_as_repeat(step, record(i), !is_shown, now);
   }
   lift_former_repeats(step, found, has_all_records, now);
   return has_room;

@@ -1,6 +1,6 @@
 // Finds the records at all hospitals that repeat what the patient has hidden from emergencies, and hides them too (docs/protocol.md §7,
-// "Exclusions"). That reaches other hospitals without telling them a name. A repeat that has a further medicine or an alert waits for the
-// patient, who did not choose to hide those.
+// "Exclusions"). That reaches other hospitals without telling them a name. A repeat that has a further medicine or an alert is a gap until
+// the patient has answered, who did not choose to hide those.
 #pragma once
 
 #include <map>
@@ -32,13 +32,18 @@ class RepeatFinder {
   [[nodiscard]] std::map<std::size_t, clinical::Texts> open_records(const roles::WriteSet& step, std::size_t hidden) const;
 
  private:
+  struct Dangers {
+    clinical::Texts names{};
+    bool forbids_gap = false;  // The repeat stays visible until the patient has answered.
+  };
+
   [[nodiscard]] const roles::patient::HeldRecord& record(std::size_t i) const { return summary().records[i]; }
   [[nodiscard]] std::map<std::size_t, clinical::Disclosure> corrected_repeats(const roles::WriteSet& step,
                                                                               const clinical::Standings& chosen,
                                                                               const clinical::DisclosureJudge& judge) const;
   [[nodiscard]] std::map<std::size_t, clinical::Disclosure> left_out_by_hospitals(const roles::WriteSet& step,
                                                                                   const clinical::Standings& chosen) const;
-  [[nodiscard]] std::map<std::size_t, clinical::Texts> dangers(const roles::WriteSet& step, const clinical::DisclosureJudge& judge) const;
+  [[nodiscard]] std::map<std::size_t, Dangers> dangers(const roles::WriteSet& step, const clinical::DisclosureJudge& judge) const;
   void lift_former_repeats(roles::WriteSet& step, const Repeats& found, bool has_all_records, Time now) const;
   [[nodiscard]] bool is_read(std::size_t source) const;
 

@@ -129,12 +129,13 @@ TEST_F(HidingWallet, a_mixed_repeat_waits_for_the_patient_and_so_does_its_correc
   const HeldRecord here = stored(hospital_id, both(medicine("Sertraline"), medicine("Warfarin")));
   const HeldRecord there = stored(other_id, both(medicine("Sertraline"), medicine("Digoxin")));
   hides(first);
-  EXPECT_EQ(excluded_records(view()), (Hashes{first.htxm(), here.htxm()}));
-  EXPECT_FALSE(is_excluded(view(), hospital_id, here.htxm()));
+  EXPECT_EQ(excluded_records(view()), (Hashes{first.htxm(), here.htxm(), there.htxm()}));
+  EXPECT_FALSE(is_excluded(view(), hospital_id, here.htxm()) || is_excluded(view(), other_id, there.htxm()));
+  EXPECT_TRUE(is_hidden_as_repeat(view(), there.htxm())) << "which makes it a gap";
   for (const RepeatRow& row : rows()) {
     const bool is_here = row.record == to_string(here.name());
     EXPECT_TRUE(row.needs_answer);
-    EXPECT_EQ(row.state.text(), is_here ? "left_out" : "visible");
+    EXPECT_EQ(row.state.text(), "left_out");
     EXPECT_EQ(row.dangers, clinical::Texts{is_here ? "Warfarin" : "Digoxin"});
   }
   ASSERT_TRUE(step([&](WriteSet& one) { return agree_to_hide(one, there, Sharing::now); }));

@@ -124,10 +124,11 @@ std::vector<RepeatRow> repeat_rows(const roles::WriteSet& step, const CurrentRec
     for (const roles::Exclusion& one : pat::exclusions_to_tell(step, hospital)) untold.insert(one.subject);
   }
   for (const auto& [first, record] : current) {
-    const bool is_hidden = pat::is_hidden_as_repeat(step, first);
+    const bool is_marked = pat::is_hidden_as_repeat(step, first);
+    const bool is_hidden = is_marked && pat::is_excluded(step, record.name().hospital, first);
     const auto stored = step.get(pat::found_repeats, first);
-    if ((!is_hidden && !stored) || causes.contains(first)) continue;
-    const pat::FoundRepeat found = stored.value_or(pat::FoundRepeat{});
+    if ((!is_marked && !stored) || causes.contains(first)) continue;
+    const pat::FoundRepeat found = stored.value_or(pat::FoundRepeat{.is_left_out = true});
     const auto cause = found.cause ? causes.find(*found.cause) : causes.end();
     RepeatRow& row =
         all.emplace_back(RepeatRow{short_name(record.name().hospital), to_string(record.name()), title_after_day(record.notice),

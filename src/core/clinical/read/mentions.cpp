@@ -45,6 +45,22 @@ std::string_view take_word(std::string_view& text) {
 
 }  // namespace
 
+std::string shorter_form(std::string_view name) {
+  constexpr std::size_t shortest = 7;  // bytes, so three Chinese characters
+  std::string rest(name.substr(0, std::min(name.find(", "), name.find(" ("))));
+  for (const std::string_view qualifier :
+       {"recurrent ", "severe ", "moderate ", "mild ", "acute ", "chronic ", "major ", "active ", "latent ", "primary ", "secondary ",
+        "sodium ", "复发性", "重度", "中度", "轻度", "急性", "慢性"}) {
+    if (rest.starts_with(qualifier)) rest.erase(0, qualifier.size());
+  }
+  if (rest.starts_with("hiv-1") || rest.starts_with("hiv-2")) rest.erase(3, 2);
+  // The word before "infection" names a germ, unless it is a short one or an adjective.
+  const std::string first = rest.substr(0, rest.find(' '));
+  const bool is_adjective = first.ends_with("al") || first.ends_with("ry") || first.ends_with("ive") || first.ends_with("ic");
+  if (rest == first + " infection" && first.size() >= shortest && !is_adjective) rest = first;
+  return rest == name || rest.size() < shortest || is_among(rest, {"infection", "disease", "disorder", "citrate"}) ? "" : rest;
+}
+
 std::string name_in_words(std::string_view name) {
   std::string words;
   for (std::size_t count = 0; count < most_run_words; ++count) {

@@ -11,6 +11,10 @@ namespace caduceus::clinical {
 // anywhere. REQUIRES: both are in lower case.
 [[nodiscard]] bool has_whole_words(std::string_view text, std::string_view name);
 
+// Returns the shorter form in which a text often gives a diagnosis or a substance, such as "hepatitis c" for "chronic hepatitis c" and
+// "valproate" for "sodium valproate". Empty if there is none, or if it would be a common word. REQUIRES: the name is in lower case.
+[[nodiscard]] std::string shorter_form(std::string_view name);
+
 // Returns the first six words of a name, with one space between them. A number and a Chinese character each count as a word, and
 // punctuation does not count. Name tags depend on this form, so it must never change. REQUIRES: the name is in lower case.
 [[nodiscard]] std::string name_in_words(std::string_view name);

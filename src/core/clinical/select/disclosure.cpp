@@ -279,7 +279,9 @@ bool DisclosureJudge::makes_repeat(const Update& update) const {
 std::vector<HiddenName> DisclosureJudge::hidden_names_in(std::size_t i, bool is_version) const {
   const bool is_passing_stop = !options_.holds_stops && stops_a_medicine(facts(i));
   std::vector<HiddenName> found;
-  for (const Name& name : (is_version ? facts(i).new_mentions : facts(i).mentions).items) {
+  std::vector<Name> mentions = (is_version ? facts(i).new_mentions : facts(i).mentions).items;
+  if (!is_version) mentions.insert(mentions.end(), facts(i).short_mentions.items.begin(), facts(i).short_mentions.items.end());
+  for (const Name& name : mentions) {
     auto one = hidden(name, i);
     if (one && (one->kind != NameKind::medicine || !is_passing_stop)) found.push_back(std::move(*one));
   }

@@ -270,6 +270,26 @@ TEST(disclosure, a_repeat_is_mixed_if_the_reader_would_lose_other_care_with_it) 
   EXPECT_THAT(DisclosureJudge(file.records, {JudgedFor::emergency}).mixed_repeats(), ElementsAre(testing::Pair(4U, ElementsAre(1U, 2U))));
 }
 
+TEST(disclosure, a_shorter_form_repeats_a_name) {
+  const auto is_repeat = [](const std::string& secret, const std::string& later) { return verdicts({secret, later}) == "w-"; };
+  EXPECT_TRUE(is_repeat(diagnosed("Chronic hepatitis C"), remark("Known hepatitis C")));
+  EXPECT_TRUE(is_repeat(diagnosed("HIV-1 infection"), remark("Known HIV infection")));
+  EXPECT_TRUE(is_repeat(diagnosed("Major depressive disorder, single episode"), diagnosed("Depressive disorder")));
+  EXPECT_TRUE(is_repeat(diagnosed("Chlamydia infection"), remark("Treated for chlamydia")));
+  EXPECT_TRUE(is_repeat(diagnosed("慢性乙型病毒性肝炎"), diagnosed("乙型病毒性肝炎")));
+  EXPECT_TRUE(is_repeat(prescribed("Sodium valproate 500 mg"), prescribed("Valproate")));
+  EXPECT_FALSE(is_repeat(diagnosed("Chronic pain"), remark("No pain")));
+  EXPECT_FALSE(is_repeat(diagnosed("Respiratory infection"), remark("Respiratory rate 14")));
+  EXPECT_FALSE(is_repeat(diagnosed("Chronic hepatitis C"), remark("Vaccinated against hepatitis B")));
+  EXPECT_FALSE(is_repeat(prescribed("Sodium chloride 0.9 %"), remark("Chloride 101")));
+}
+
+TEST(disclosure, a_ticked_shorter_form_opens_nothing) {
+  EXPECT_EQ(verdicts({diagnosed("Chronic hepatitis C"), remark("Hepatitis C test ordered"), diagnosed("Chronic hepatitis C")},
+                     {{0, withheld}, {1, ticked}}),
+            "wx-");
+}
+
 TEST(disclosure, history_that_arrives_later_opens_no_name) {
   const std::string old = diagnosed("Gout", "'recordedDate':'2015-03-01',");
   EXPECT_EQ(in_wallet(chart_from({diagnosed("Gout"), {old, "h2"}}), as_withheld({0})), "w-");

@@ -138,11 +138,11 @@ void follow_tags(RecordFacts& facts, std::uint64_t own_number, std::span<const E
   sort_uniquely(earlier);
 }
 
-using SoughtNames = std::map<RecordFacts::Name, std::string>;
+using SoughtNames = std::map<RecordFacts::Name, SoughtWords>;
 
 void add_sought_names(SoughtNames& sought, const RecordFacts& facts) {
   for (const RecordFacts::Names* const names : {&facts.diagnoses, &facts.indications}) {
-    for (const RecordFacts::Name& name : names->items) sought.try_emplace(name, name.value);
+    for (const RecordFacts::Name& name : names->items) sought.try_emplace(name, std::string_view(name.value));
   }
   for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
     for (const RecordFacts::Name& key : one.keys.items) {
@@ -155,20 +155,26 @@ void add_sought_names(SoughtNames& sought, const RecordFacts& facts) {
 void add_mentions(RecordFacts& facts, std::string_view words, const SoughtNames& sought) {
   std::set<std::string_view> own;
   for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
-    for (const RecordFacts::Name& key : one.keys.items) own.insert(sought.at(key));
+    for (const RecordFacts::Name& key : one.keys.items) own.insert(sought.at(key).whole);
   }
   for (const auto& [name, text] : sought) {
-    if (has_whole_words(words, text) && (!is_ingredient_key(name.value) || !own.contains(text))) facts.mentions.items.push_back(name);
+    if (is_ingredient_key(name.value) && own.contains(text.whole)) continue;
+    if (!text.is_in(words)) continue;
+    (has_whole_words(words, text.whole) ? facts.mentions : facts.short_mentions).items.push_back(name);
+    if (!facts.version_of.items.empty()) facts.new_mentions.items.push_back(name);
   }
-  if (!facts.version_of.items.empty()) facts.new_mentions = facts.mentions;
 }
 
 // An earlier version may be older than a diagnosis, so its own mentions do not tell what is new.
 void drop_old_mentions(RecordFacts& facts, std::string_view earlier_words, const SoughtNames& sought) {
-  std::erase_if(facts.new_mentions.items, [&](const RecordFacts::Name& name) { return has_whole_words(earlier_words, sought.at(name)); });
+  std::erase_if(facts.new_mentions.items, [&](const RecordFacts::Name& name) { return sought.at(name).is_in(earlier_words); });
 }
 
 }  // namespace
+
+SoughtWords::SoughtWords(std::string_view text) : whole(text), shorter(shorter_form(text)) {}
+
+bool SoughtWords::is_in(std::string_view words) const { return has_whole_words(words, whole) || has_whole_words(words, shorter); }
 
 Topics topics_answered_by(const Entry& entry) {
   if (entry.kind == Kind::alert && std::ranges::count(entry.codes, gap_alert_system, &Code::system) > 0) return all_topics;
@@ -198,6 +204,7 @@ Texts indications_of(const Entry& entry) {
 
 void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts) {
   names.insert(facts.mentions.items.begin(), facts.mentions.items.end());
+  names.insert(facts.short_mentions.items.begin(), facts.short_mentions.items.end());
   for (const RecordFacts::Ingredient& one : facts.ingredients.items) names.insert(one.keys.items.begin(), one.keys.items.end());
   for (const RecordFacts::Names& keys : facts.allergies.items) names.insert(keys.items.begin(), keys.items.end());
 }
@@ -214,6 +221,7 @@ RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::
   left.diagnoses = remaining(facts.diagnoses);
   left.indications = remaining(facts.indications);
   left.mentions = remaining(facts.mentions);
+  left.short_mentions = remaining(facts.short_mentions);
   left.new_mentions = remaining(facts.new_mentions);
   for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
     if (auto keys = remaining(one.keys); !keys.items.empty()) left.ingredients.items.push_back({std::move(keys), one.is_given});

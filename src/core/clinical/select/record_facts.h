@@ -54,7 +54,7 @@ struct RecordFacts {
   Names indications{};
   List<Ingredient, UINT32_MAX> ingredients{};
   Names mentions{};      // of the diagnoses, indications and other medicines (by their keys) of its own batch or an earlier one
-  Names new_mentions{};  // those that the records of `version_of` lack
+  Names new_mentions{};  // those, and the short ones, that the records of `version_of` lack
   Names ends{};          // the codes of its ending_tags and identity_tags
   List<std::uint64_t, UINT32_MAX> version_of{};  // what it replaces; or what it updates by tags, if it holds nothing else
   List<RecordUpdate, UINT32_MAX> updates{};      // between it and earlier records, in either direction
@@ -64,11 +64,12 @@ struct RecordFacts {
   List<Names, UINT32_MAX> allergies{};        // allergen_keys()
   List<RecordUpdate, UINT32_MAX> endings{};   // the updates by which it ends an entry that was in force
   List<std::uint32_t, UINT32_MAX> ingredient_positions{};  // the Entry::position of each of the ingredients; empty after an erasure
+  Names short_mentions{};  // the names that it has only in their shorter_form(); they open no name
 
   static auto fields(auto& self, auto visit) {
     return visit(self.is_unreadable, self.is_labelled, self.topics, self.recorded, self.diagnoses, self.indications, self.ingredients,
                  self.mentions, self.new_mentions, self.ends, self.version_of, self.updates, self.offers, self.seeks, self.ranked,
-                 self.derivation, self.allergies, self.endings, self.ingredient_positions);
+                 self.derivation, self.allergies, self.endings, self.ingredient_positions, self.short_mentions);
   }
 };
 
@@ -92,6 +93,14 @@ struct AnalysedRecord {
 
 // Returns, in lower case, the words in which a record's mentions are found.
 [[nodiscard]] std::string words_of_record(const AnalysedRecord& record, std::string_view bytes, Seconds now);
+
+// The words by which a text mentions a name.
+struct SoughtWords {
+  explicit SoughtWords(std::string_view text);
+  [[nodiscard]] bool is_in(std::string_view words) const;
+
+  std::string whole, shorter;
+};
 
 // Finds the facts that one patient's records lack, in short steps. It reads each such record, and of the others only
 // those that share a key with one.
@@ -132,7 +141,7 @@ class FactFinder {
   std::vector<Indexes> rounds_;  // likewise; the records of a round are charted together
   Indexes candidates_;           // that some round may compare
   std::map<std::size_t, std::size_t> replaced_by_;  // the first record to correct or withdraw each
-  std::map<RecordFacts::Name, std::string> sought_;  // all names so far, each with the words that mention it
+  std::map<RecordFacts::Name, SoughtWords> sought_;  // all names so far
   std::map<std::size_t, std::string> words_;  // of the batch that is being described
   std::map<std::size_t, RecordEntries> entries_;
 };

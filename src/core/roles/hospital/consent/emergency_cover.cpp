@@ -18,6 +18,12 @@ bool is_out_by_itself(const FileRecord& record) { return record.is_notice || is_
 
 bool is_hidden_hospital(const PatientFile& file) { return file.is_set(subject_of(file.hospital())); }
 
+// The wallet has found a repeat, and does not exclude it until the patient agrees.
+bool awaits_answer(const PatientFile& file, const FileRecord& record) {
+  return record.is_hidden_as_repeat && !record.excluded_since && !record.is_erased && record.state == RecordState::current &&
+         !file.is_set(file.revisions().first_version(record.htxm));
+}
+
 bool may_have_repeats(const WriteSet& step, const PatientFile& file) {
   if (is_hidden_hospital(file)) return false;
   return std::ranges::any_of(file.records(), is_hidden_by_choice) || has_name_tags(step, file.patient(), std::nullopt);
@@ -142,6 +148,7 @@ FileCover emergency_cover(const WriteSet& step, const PatientFile& file, const s
   for (const FileRecord& record : file.records()) {
     const Identity& author = record.terms.doctor;
     cover.records.push_back({.is_in = !is_out_by_itself(record),
+                             .held_back = awaits_answer(file, record) ? std::optional(HeldBackReason::unreadable) : std::nullopt,
                              .outdated = file.outdated_entries(record),
                              .may_be_guess = reader && author.role == reader->role && author.name == reader->name});
   }

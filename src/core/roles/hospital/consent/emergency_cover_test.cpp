@@ -82,6 +82,15 @@ TEST_F(EmergencyCoverTest, AMixedRepeatIsAGapUntilThePatientAnswers) {
   EXPECT_EQ(readable(), "--x") << "a repeat hides no further name";
 }
 
+TEST_F(EmergencyCoverTest, ARepeatOfAnotherHospitalsSecretIsAGapUntilItIsExcluded) {
+  const auto visit = write(clinical::bundle({taking("Clozapine"), taking("Amiodarone")}));
+  choose(hidden_as_repeat_subject(visit));
+  EXPECT_EQ(readable(), "-");
+  EXPECT_EQ(gap(), 1U);
+  choose(visit);
+  EXPECT_EQ(gap(), 0U);
+}
+
 TEST_F(EmergencyCoverTest, ARepeatThatTheWalletHasHiddenTakesItsStopAlong) {
   const auto methadone = write(taking("Methadone"));
   choose(hidden_as_repeat_subject(methadone));

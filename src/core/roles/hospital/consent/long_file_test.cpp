@@ -96,7 +96,7 @@ TEST_F(LongFileTest, FactsOfAnEarlierReleaseAreKeptByTheMigration) {
   constexpr std::uint32_t records = 1100;
   const clinical::RecordFacts old{.is_labelled = true, .diagnoses = {{{"hiv"}}}, .derivation = 3};
   const Bytes whole = encode(old);
-  const ByteView as_released = ByteView(whole).first(whole.size() - (3 * encode(clinical::RecordFacts::Names{}).size()));
+  const ByteView as_released = ByteView(whole).first(whole.size() - (4 * encode(clinical::RecordFacts::Names{}).size()));
   for (std::uint32_t i = 1; i <= records; ++i)
     step.put_bytes(record_facts.id, encode(std::pair(patient, RecordPlace{i, 1})), SecretBytes(as_released));
   const Bytes second_part = extend_older_facts(step, {});

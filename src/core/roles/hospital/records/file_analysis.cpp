@@ -37,7 +37,7 @@ std::vector<clinical::AnalysedRecord> to_analyse(const PatientFile& file) {
 
 Bytes extend_older_facts(WriteSet& step, const Bytes& from) {
   constexpr std::size_t facts_at_once = 1024;
-  const Bytes empty_lists = encode(std::array<clinical::RecordFacts::Names, 3>{});
+  const Bytes empty_lists = encode(std::array<clinical::RecordFacts::Names, 4>{});
   std::vector<std::pair<Bytes, Bytes>> rows;
   Bytes next;
   step.for_each_bytes(record_facts.id, {}, from, [&](ByteView key, ByteView value) {

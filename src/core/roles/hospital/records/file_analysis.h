@@ -8,7 +8,7 @@
 
 namespace caduceus::roles {
 
-// Migrates some of the facts from before derivation 5, which lack the last three lists. They are kept, because those of erased records
+// Migrates some of the facts from before derivation 5, which lack the last four lists. They are kept, because those of erased records
 // cannot be found again. Returns the cursor of the next part, which is empty at the end.
 [[nodiscard]] Bytes extend_older_facts(WriteSet& step, const Bytes& from);
 

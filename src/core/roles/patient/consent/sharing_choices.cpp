@@ -134,6 +134,13 @@ void hide_as_repeat(WriteSet& step, const HeldRecord& record, bool is_set, Time 
   if (!is_set) lift_choice(step, record, agreed_to_hide_subject(record), now);
 }
 
+void await_answer_about(WriteSet& step, const HeldRecord& record, Time now) {
+  const Identity hospital = record.name().hospital;
+  const TransactionHash first = versions_up_to(step, record.htxm()).back();
+  if (is_excluded(step, hospital, first)) choose_exclusion(step, hospital, first, false, now);
+  if (!is_hidden_as_repeat(step, first)) note_choice(step, record, hidden_as_repeat_subject(first), true, now);
+}
+
 Checked<void> agree_to_hide(WriteSet& step, const HeldRecord& record, Time now) {
   if (!has_room_for_choice(step, record.name().hospital)) return reject(Reject::too_long);
   note_choice(step, record, agreed_to_hide_subject(record), true, now);

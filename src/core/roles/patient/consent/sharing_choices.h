@@ -34,6 +34,8 @@ void exclude_record(WriteSet& step, const HeldRecord& record, bool is_set, Time 
 
 // Keeps a record from emergencies because it repeats a hidden one, or ends that. REQUIRES: the patient has not hidden it.
 void hide_as_repeat(WriteSet& step, const HeldRecord& record, bool is_set, Time now);
+// Has the hospital leave a repeat out as a gap, of which doctors are told, until hide_as_repeat() settles it.
+void await_answer_about(WriteSet& step, const HeldRecord& record, Time now);
 // Notes that the patient wants this version of a repeat hidden, whatever else it has. Errors: as take_back().
 [[nodiscard]] Checked<void> agree_to_hide(WriteSet& step, const HeldRecord& record, Time now);
 [[nodiscard]] bool has_agreed_to_hide(const WriteSet& step, const HeldRecord& record);

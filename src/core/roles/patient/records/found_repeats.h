@@ -14,7 +14,7 @@ struct FoundRepeat {
   Names names{};  // the hidden ones that it has
   Names dangers{};  // the medicines and alerts that doctors would miss with it
   bool needs_answer = false;  // The wallet hides it only if the patient agrees.
-  bool is_left_out = false;  // Its hospital knows that it is a repeat, and leaves it out without being told.
+  bool is_left_out = false;  // Its hospital leaves it out even if it is not excluded.
 
   static auto fields(auto& self, auto visit) { return visit(self.cause, self.names, self.dangers, self.needs_answer, self.is_left_out); }
 };

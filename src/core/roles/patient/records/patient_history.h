@@ -52,7 +52,7 @@ void take_history(WriteSet& step, const Identity& hospital, const AskHistory& as
 void choose_exclusion(WriteSet& step, const Identity& hospital, const Bytes32& subject, bool is_excluded, Time now);
 // Says whether the patient has excluded this subject at this hospital.
 [[nodiscard]] bool is_excluded(const WriteSet& step, const Identity& hospital, const Bytes32& subject);
-// Says whether the wallet, and not the patient, has excluded the record with this first version, because it repeats a hidden one.
+// Says whether the wallet, and not the patient, keeps the record with this first version out, because it repeats a hidden one.
 [[nodiscard]] bool is_hidden_as_repeat(const WriteSet& step, const TransactionHash& first_version);
 // Returns the records that the patient has hidden from emergencies, by themselves or with their hospital.
 [[nodiscard]] std::set<TransactionHash> hidden_by_patient(const WriteSet& step);
