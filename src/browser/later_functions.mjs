@@ -11,6 +11,10 @@ const readingCharts =
 const takingOut =
   /^\d+:caduceus::(\\28anonymous[^:]*::)?(chosen_summary|summary_ips|summary_content|warn_of_sensitive_records|export_all|(create|revoke)_health_link|say_health_links|keep_link_list|follow_open_links|list_card_allergies|set_card_details)\\28/;
 
+// A patient shares or hides nothing before the first record has come.
+const sharingAndHiding =
+  /^\d+:caduceus::(\\28anonymous[^:]*::)?(proposal|run_grant|run_extend|run_decline|revoke|list_shared|take_records_back|say_offer|OfferFinder::add_reader|exclude|include|effects_of|judge_for_name_lists|update_name_lists|choose_from_chart|may_change_marks|unjudged_records)\\28/;
+
 const rarelyAsked =
   /^\d+:caduceus::(\\28anonymous[^:]*::)?(dispute|lift_doctors_bar|leave_hospital|replace_keys|report_record_error|save_receipt|show_staff_activity)\\28/;
 
@@ -22,7 +26,7 @@ const numbersIn = (text, pattern) => Array.from(text.matchAll(pattern), ([, numb
 const first = new Set();
 const reached = new Set(numbersIn(header.match(/^ \((elem|export) .*/gm).join(), /\$(\d+)/g));
 for (const one of reached) {
-  if ([entryPoints, readingCharts, takingOut, rarelyAsked].some((later) => later.test(names[one]))) continue;
+  if ([entryPoints, readingCharts, takingOut, sharingAndHiding, rarelyAsked].some((later) => later.test(names[one]))) continue;
   first.add(one);
   for (const callee of numbersIn(bodies[one], /call \$(\d+)/g)) reached.add(callee);
 }
