@@ -166,11 +166,14 @@ async function walletAddsHospitalEntries() {
   return ofRecords;
 }
 
-/** The upgraded wallet syncs an index that already has the hospitals' entries. Returns how many records the release had put in it. */
+/** The upgraded wallet syncs an index that already has the hospitals' entries. Returns how many of its records an emergency lists. */
 async function walletKeepsIndex() {
   await eventually('the upgraded wallet syncs', () => after.of('pat-a', 'patient', 'sync'));
   const { records } = JSON.parse(readFileSync(after.path('backups', 'pat-a.records.json'), 'utf8'));
-  return records.filter((one) => one.indexed).length;
+  // The archive's patient has excluded a visit, whose medicine a later visit repeats.
+  const repeats = (await after.of('pat-a', 'patient', 'exclusions')).repeats.map(({ record }) => record);
+  if (isLast) assert.deepEqual(repeats, ['h1:1.8']);
+  return records.filter(({ indexed, hospital, place }) => indexed && !repeats.includes(`${hospital}:${place}`)).length;
 }
 
 /** The people of h1 use today's program. Those of h3 use the last release, if that is what they had. */
