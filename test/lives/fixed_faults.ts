@@ -61,6 +61,9 @@ export const fixedFaults: Record<string, string> = {
   'The history keeps the read of an excerpt when a front desk restores access.':
     'join; feed via=put kind=allergy label=none; firstCard; down at=h1; emergency by=staff-h4; up at=h1; restoreAccess',
 
+  'A parent gets restored access at a hospital that was added in the app.':
+    'join who=adult; join who=child; addHospital who=child at=h3 how=app; restoreAccess who=child; visitDesk who=child at=h3',
+
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,
