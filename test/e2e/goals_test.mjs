@@ -227,7 +227,7 @@ async function share() {
   let asked, all;
   await app.follow('Answer');
   await app.press('Choose records');
-  await app.sees('it mentions Depression');
+  await app.sees(inLanguage('it names Depression', '其中提到的“Depression'));
   const ticks = await Promise.all([/sinusitis/i, /^Depression/].map((name) => box(name).first().isChecked()));
   assert.deepEqual(ticks, [true, false]);
   await neverSays(/Order \(completed\)/);
@@ -420,7 +420,10 @@ async function shareMedicinesForAYear() {
   await app.follow('Answer');
   await isOnFirstScreen(app.button('Share these and new ones'));
   await look('request-following');
-  await confirm('anticoagulation', 'Share these and new ones');
+  await app.press('Share these and new ones');
+  await app.button('Share no new records from these hospitals').waitFor();
+  await look('other-hospitals');
+  await confirm('anticoagulation', 'Tell these hospitals what to look for');
   await prescribe('Apixaban');
   await as('dr-lee', 'stop', '--entry', 'Warfarin', '--reason', 'bleeding');
   await until('the other doctor has the current list', async () => {

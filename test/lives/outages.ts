@@ -4,7 +4,7 @@ import { canPrepare, makeCard, unlockByCard } from './events/emergencies.ts';
 import type { Family } from './family.ts';
 import type { Weights } from './life.ts';
 import type { Network } from './network.ts';
-import { type Doctor, days, type Hospital, hospitals, isUrgent, type Person, storedOf } from './truth.ts';
+import { type Doctor, days, type Emergency, type Fact, type Hospital, hospitals, isUrgent, type Person, storedOf } from './truth.ts';
 
 export type InEachLife = (work: (family: Family) => Promise<unknown>) => Promise<unknown>;
 
@@ -42,6 +42,18 @@ async function hireNewDoctor(family: Family, turn: number, down?: Hospital) {
   return doctor;
 }
 
+/**
+ * The chart also has what the patient shares with the doctor's care team, which differs from one employer to the next. So the comparison
+ * leaves out the facts that no emergency may show. The check of the marker words decides whether this doctor may have them.
+ */
+function namesHiddenFrom(emergency: Emergency, { truth }: Family) {
+  const isHidden = (fact: Fact) => fact.records.every((record) => truth.inEmergency(emergency, record) === 'never');
+  return truth
+    .factsOf(emergency.person)
+    .filter(isHidden)
+    .map(({ name }) => name);
+}
+
 /** The doctor presents the card, reads all records and opens the chart. Nothing is tried twice. */
 async function linesInEmergency(family: Family, doctor: Doctor, person: Person) {
   const [agent, emergency] = [family.agent(doctor), await unlockByCard(family, doctor, person)];
@@ -51,7 +63,9 @@ async function linesInEmergency(family: Family, doctor: Doctor, person: Person) 
   if (report?.records.length) family.open(out, doctor);
   const { summary } = await agent.do('doctor chart', access);
   family.noteExcerptReads(doctor, person, summary);
-  return { emergency, lines: urgentLines(summary), gaps: summary.gaps };
+  const hidden = emergency ? namesHiddenFrom(emergency, family) : [];
+  const lines = urgentLines(summary).filter((line) => !hidden.some((name) => line.includes(name)));
+  return { emergency, lines, gaps: summary.gaps };
 }
 
 const cardHolders = ({ truth }: Family) => truth.people.filter(({ hasCard }) => hasCard);
