@@ -50,9 +50,7 @@ export abstract class Actor {
   protected abstract send(operation: string, input: object): Promise<Omit<Answer<Operation>, 'report'> & { report?: unknown }>;
 
   async try<Name extends Operation>(operation: Name, input: Input<Name>): Promise<Answer<Name>> {
-    let answer = await this.send(operation, input);
-    // A doctor who writes at the very turn of a signing epoch is told to try again, and does so.
-    if (!answer.isDone && answer.text.includes('a new signing epoch has just begun')) answer = await this.send(operation, input);
+    const answer = await this.send(operation, input);
     this.hear(answer.command, answer.text);
     return answer as Answer<Name>;
   }

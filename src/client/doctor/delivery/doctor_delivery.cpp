@@ -299,16 +299,17 @@ Result<ReservedSlot> take_slot(DoctorSession& session) {
   const SlotRules rules{.net = session.self().net, .epoch_length = session.chains().genesis().med.epoch_length, .run = 1};
   SlotLedger ledger(rules, session.self().licence.licence.device, mark);
   TRY(const auto seen, on_med.get());
-  if (seen) ledger.seen_on_chain(*seen, session.now());
-  for (int turn = 0; turn < 2; ++turn) {
+  // The first turn writes the mark and the second takes the slot. The clock is read once, because a new epoch would need another mark.
+  const Time now = session.now();
+  if (seen) ledger.seen_on_chain(*seen, now);
+  while (true) {
     roles::WriteSet change = session.step();
-    auto slot = roles::reserve_slot(change, ledger, session.now(), newest.time);
+    auto slot = roles::reserve_slot(change, ledger, now, newest.time);
     if (slot && *slot) return *std::move(*slot);
     TRY_VOID(session.write(change));  // also that it has to wait, and until when
     if (!slot) return failure("cannot sign at the moment"_t, slot.error());
     if (const auto written = ledger.to_persist()) ledger.persisted(*written);
   }
-  return failure("a new signing epoch has just begun: try again"_t);
 }
 
 Result<DataFileReader> open_record_file(const DataFile& file, std::optional<std::uint64_t> size) {
