@@ -196,7 +196,7 @@ function Offer({ of: offer }: { of: SharingOfferRow }) {
   const otherHospitals = useOtherHospitals(asked, report, chosen);
   const hospitals = kind === "hospital" ? [hospital] : [];
   const extend = async (choice: ReturnType<typeof input>, tells: boolean) => {
-    await call("extend", { grant, ...choice, hospitals, "tell-hospitals": tells, seen: report?.seen });
+    await call("extend", { grant, ...choice, ...(kind === "hospital" && { hospitals }), "tell-hospitals": tells, seen: report?.seen });
     // What stays unticked is answered, too, unless a record has arrived that the patient has not seen.
     const rest = (await call("offers", { offline: true })).report.offers.find((one) => one.offer === offer.offer)?.records ?? [];
     if (rest.length > 0 && rest.every((one) => offer.records.includes(one))) await call("decline-offer", { offer: offer.offer });
