@@ -51,6 +51,7 @@ caduceus_check(sim.consent.a_lost_record_is_not_logged_as_read COMMAND ${lab} si
 caduceus_check(sim.consent.a_repaired_record_is_named_until_every_listing_has_it COMMAND ${lab} sim consent --seed 111489878)
 caduceus_check(sim.consent.two_chance_marks_are_no_leak COMMAND ${lab} sim consent --seed 640000277)
 caduceus_check(sim.consent.a_damaged_repeat_is_a_gap_in_an_emergency COMMAND ${lab} sim consent --seed 210)
+caduceus_check(sim.consent.the_stop_of_a_withheld_correction_stays_hidden COMMAND ${lab} sim consent --seed 640271307)
 caduceus_check(sim.staff.a_pending_code_gives_no_number COMMAND ${lab} sim staff --seed 220)
 caduceus_check(sim.staff.a_pending_code_ends_with_its_order COMMAND ${lab} sim staff --seed 7024)
 caduceus_check(sim.staff.an_expired_code_ends_with_its_account COMMAND ${lab} sim staff --seed 8069)

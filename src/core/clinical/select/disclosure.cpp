@@ -349,7 +349,8 @@ bool DisclosureJudge::is_safe(std::size_t i, const Disclosure& found) const {
   if (has_new_allergy(i) && (!is_strict() || !has_diagnosis)) return true;
 
   const auto is_in_force = [&](const std::pair<std::size_t, std::uint32_t>& entry) {
-    return states_[entry.first].is_had && !records_[entry.first].is_delayed && !first_holder(known_.ended, entry);
+    const State& holder = states_[entry.first];
+    return holder.is_had && !holder.is_replaced && !records_[entry.first].is_delayed && !first_holder(known_.ended, entry);
   };
   const auto is_stated = [&](const HiddenName& one) {
     return is_in_a_name(facts(i).diagnoses, one) || states_ingredient(facts(i), one.name);

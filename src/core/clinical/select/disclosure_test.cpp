@@ -211,6 +211,13 @@ TEST(disclosure, only_the_first_stop_of_an_entry_that_the_reader_has_passes) {
   EXPECT_EQ(verdicts({hiv_care(), prescribed("Warfarin", "'dosage':[{'text':'3 mg'}],"), bundle({prescribed("Warfarin"), why})}), "wx-");
 }
 
+TEST(disclosure, a_stop_does_not_pass_for_a_version_that_a_withheld_correction_has_replaced) {
+  const std::string stop = bundle({stopped("Warfarin", naming("ends", 1)), remark("Has HIV infection")});
+  File file({hiv_care(), prescribed("Warfarin"), prescribed("Warfarin", "'dosage':[{'text':'3 mg'}],"), stop}, as_withheld({0, 2}));
+  file.records[2].replaces = 1;
+  EXPECT_EQ(file.verdicts(), "wxw-");
+}
+
 TEST(disclosure, a_record_that_passes_for_safety_opens_nothing) {
   const std::vector<Written> records{hiv_care(), bundle({allergic_to("Latex"), diagnosed("HIV infection"), prescribed("Dolutegravir")}),
                                      prescribed("Dolutegravir"), remark("Has HIV infection")};
