@@ -148,7 +148,10 @@ async function theNightNurseSeesWhatHasChanged() {
   const fixed = await chart(maud, 'kim');
   assert.match(fixed.medicines[0].labels.join(), /may be outdated/);
   assert.doesNotMatch(JSON.stringify(fixed), /bleeding/);
-  assert.deepEqual([stateAtH2(fixed).state, stateAtH2(fixed).reason], ['until', 'consent_fixed']);
+  assert.deepEqual(
+    fixed.sources.hospitals.map(({ hospital, state, reason }) => `${hospital} ${state} ${reason}`),
+    ['h1 until consent_fixed', 'h2 partial nothing_shared'],
+  );
 
   await app(maud, ...toTeam, '--follow');
   await doctor('dr-chen', maud, 'allergy', '--substance', 'Ceftriaxone', '--reaction', 'anaphylaxis');

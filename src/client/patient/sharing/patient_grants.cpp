@@ -50,7 +50,8 @@ std::string grant_sentence(const Wallet& wallet, const pat::GrantView& grant) {
   const Policy& policy = grant.held.policy;
   const std::string reader = doctor_in_words(wallet, grant.reader()), hospital = wallet.display_name(policy.hospital);
   const std::string until = to_text(policy.expires), purpose = one_line(policy.purpose.value);
-  if (grant.is_without_records())
+  const bool has_ended = grant.held.revoked || policy.expires <= wall_clock();
+  if (grant.is_without_records() && !has_ended)
     return wallet.say("Nothing of {1} is shared with {0}. A stop there only marks a shared entry as possibly outdated."_t,
                       {reader, hospital});
   std::string what = wallet.say("{0} in all"_t, {std::to_string(grant.chosen().size())});
@@ -62,8 +63,8 @@ std::string grant_sentence(const Wallet& wallet, const pat::GrantView& grant) {
   // An answer for all hospitals may have hundreds of titles.
   const auto request = wallet.step().get(pat::questions, grant.held.question);
   const bool has_titles = grant.spends_uses() && !(request && request->scoped.value) && grant.chosen().size() <= most_records_at_once;
-  if (grant.held.revoked || policy.expires <= wall_clock()) {
-    if (has_titles) what = records_in_words(wallet.step(), policy.hospital, grant.chosen());
+  if (has_ended) {
+    if (has_titles && !grant.is_without_records()) what = records_in_words(wallet.step(), policy.hospital, grant.chosen());
     return wallet.say("{0} could read records of {1}, for {2}: {3}"_t, {reader, hospital, purpose, what});
   }
   if (!grant.spends_uses())
