@@ -68,3 +68,6 @@ export function isSafe(status: Status): boolean {
 export function isCurrent(record: HeldRecord): boolean {
   return record.state !== "erased" && record.status !== "corrected" && record.status !== "withdrawn";
 }
+
+// Whether an emergency leaves it out.
+export const isHidden = (record: HeldRecord) => record.excluded || record.hidden_as_repeat;

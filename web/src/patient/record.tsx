@@ -15,7 +15,7 @@ import { say as sayCommon } from "../words/common.ts";
 import { say, tell } from "../words/patient.ts";
 import { say as sayReceipt } from "../words/receipt.ts";
 import { RecordExclusion } from "./exclusions.tsx";
-import { call, type HeldRecord, isCurrent, nameOfRecord, recordAddress, useRecord } from "./operations.ts";
+import { call, type HeldRecord, isCurrent, isHidden, nameOfRecord, recordAddress, useRecord } from "./operations.ts";
 import { ErrorReportsOn, ReportError } from "./report_error.tsx";
 
 // The notice of a re-admission has no doctor, and is never registered against tampering.
@@ -54,7 +54,7 @@ function Known({ of: record }: { of: HeldRecord }) {
       }
     >
       {record.state === "erased" ? <Notice tone="warning">{say("erased")}</Notice> : <Content of={record} />}
-      {record.excluded && <RecordExclusion of={record} />}
+      {isHidden(record) && <RecordExclusion of={record} />}
       <ErrorReportsOn record={record} />
       {isCurrent(record) && !isDeskNotice(record) && (
         <div class="actions">
@@ -80,7 +80,7 @@ function MoreActions({ of: record }: { of: HeldRecord }) {
   return (
     <>
       <ReportError record={record} />
-      {isCurrent(record) && !record.excluded && <RecordExclusion of={record} />}
+      {isCurrent(record) && !isHidden(record) && <RecordExclusion of={record} />}
       <div class="actions">
         {record.media_type !== "application/pdf" && ( // its viewer prints it
           <Button icon="print" onPress={() => print()}>

@@ -9,7 +9,7 @@ import { say as sayCommon } from "../words/common.ts";
 import { say as sayLater } from "../words/later_records.ts";
 import { say } from "../words/patient.ts";
 import { Menu, MenuLink } from "./menu.tsx";
-import { described, type HeldRecord, isCurrent, isOrderNotice, nameOfRecord, recordAddress, useReport } from "./operations.ts";
+import { described, type HeldRecord, isCurrent, isHidden, isOrderNotice, nameOfRecord, recordAddress, useReport } from "./operations.ts";
 
 const isWithdrawnUpload = (record: HeldRecord) => record.origin === "patient" && record.state === "erased";
 
@@ -31,7 +31,7 @@ function RecordLink({ of: record, wasHeld }: { of: HeldRecord; wasHeld: boolean 
       {!isCurrent(record) && <span class="tag grey">{say(ending)}</span>}
       {isCurrent(record) && record.status === "unknown" && <span class="tag warning">{say("lost_by_hospital")}</span>}
       {wasHeld && <span class="tag">{sayLater("was_held")}</span>}
-      {record.excluded && <span class="tag grey">{say("excluded")}</span>}
+      {isHidden(record) && <span class="tag grey">{say("excluded")}</span>}
       <OriginMark origin={record.origin} />
       {(record.excerpts.length > 0 ? record.excerpts : [record.contents]).map((text) => (
         <span key={text} class="contents" dir="auto">

@@ -60,13 +60,15 @@ struct PatientRecordRow {
   bool withdrawn = false;
   OneOf<"current", "corrected", "withdrawn", "unknown"> status;
   bool excluded = false, indexed = false;
+  bool hidden_as_repeat = false;  // It is left out of emergencies for as long as it repeats an excluded record.
   bool is_new = false;
   std::string contents{};  // with --describe or --search
   std::vector<std::string> excerpts{};  // where the search found its words
   Omittable<std::string> instant{};  // the time behind `date`
   Omittable<std::string> doctor_of{};  // the author's hospital, if they wrote at another one in an emergency
   CADUCEUS_KEYS(PatientRecordRow, place, hospital, htxm, title, date, heading, kind, media_type, size, doctor, origin, written, state,
-                height, replaced_by, withdrawn, status, excluded, indexed, is_new, contents, excerpts, instant, doctor_of);
+                height, replaced_by, withdrawn, status, excluded, indexed, hidden_as_repeat, is_new, contents, excerpts, instant,
+                doctor_of);
 };
 
 struct PatientRecordsOutput {
@@ -190,7 +192,7 @@ PatientRecordsOutput matching_records(const Wallet& wallet, const std::vector<pa
                                       const clinical::RecordSearch& query) {
   const roles::WriteSet step = wallet.step();
   const roles::Revisions revisions = pat::revisions_of(step);
-  const std::set<TransactionHash> excluded = pat::excluded_records(step);
+  const std::set<TransactionHash> excluded = pat::hidden_by_patient(step), hidden = pat::excluded_records(step);
   const std::set<std::string> only(input.only.begin(), input.only.end());
   PatientRecordsOutput found;
   for (const pat::HeldRecord& record : all) {
@@ -200,6 +202,7 @@ PatientRecordsOutput matching_records(const Wallet& wallet, const std::vector<pa
     const bool is_new = !has_ended(state) && pat::is_new_record(step, record, wall_clock());
     if (input.is_new && !is_new) continue;
     PatientRecordRow row = record_row(step, record, corrections, state, excluded.contains(record.htxm()));
+    row.hidden_as_repeat = !row.excluded && hidden.contains(record.htxm());
     row.is_new = is_new;
     clinical::RecordSearch search = query;
     describe_row(wallet, record, long_records, input.reads_all(), row, search);
