@@ -263,9 +263,13 @@ Disclosure DisclosureJudge::assess(std::size_t i, bool is_version) const {
 // A repeat often lists all of the patient's care, and the later versions of its other entries give nothing away.
 bool DisclosureJudge::makes_repeat(const Update& update) const {
   if (!states_[update.other].is_kept_back) return false;
-  const Standing standing = records_[update.other].standing;
-  if (standing == Standing::withheld || standing == Standing::repeat || update.of_entry == nullptr) return true;
-  if (is_strict() || !options_.holds_stops) return true;
+  // All entries of a withheld record are withheld, also in its corrections. The walk is bounded, since made-up notes can form a circle.
+  std::optional one = update.other;
+  for (std::size_t left = records_.size(); left > 0 && one && states_[*one].is_kept_back; --left) {
+    if (records_[*one].standing == Standing::withheld || records_[*one].standing == Standing::repeat) return true;
+    one = records_[*one].replaces;
+  }
+  if (update.of_entry == nullptr || is_strict() || !options_.holds_stops) return true;
   const RecordFacts& holder = facts(update.holder);
   bool is_medicine = false;
   for (std::size_t n = 0; n < holder.ingredient_positions.items.size(); ++n) {

@@ -218,6 +218,14 @@ TEST(disclosure, a_stop_does_not_pass_for_a_version_that_a_withheld_correction_h
   EXPECT_EQ(file.verdicts(), "wxw-");
 }
 
+TEST(disclosure, the_stop_of_a_correction_of_a_withheld_record_is_a_repeat) {
+  const auto dose = [](const std::string& text) { return prescribed("Warfarin", "'dosage':[{'text':'" + text + "'}],"); };
+  File file({dose("1 mg"), dose("2 mg"), dose("3 mg"), stopped("Warfarin", naming("ends", 2))}, {{0, ticked}, {1, withheld}});
+  file.records[1].replaces = 0;
+  file.records[2].replaces = 1;
+  EXPECT_EQ(file.verdicts(), "xw--");
+}
+
 TEST(disclosure, a_record_that_passes_for_safety_opens_nothing) {
   const std::vector<Written> records{hiv_care(), bundle({allergic_to("Latex"), diagnosed("HIV infection"), prescribed("Dolutegravir")}),
                                      prescribed("Dolutegravir"), remark("Has HIV infection")};
