@@ -410,6 +410,7 @@ async function offline() {
 }
 
 async function shareMedicinesForAYear() {
+  await app.reopen();
   card = await app.showCard();
   const as = (who, ...args) => net.of(who, 'doctor', ...args, '--patient', card);
   const prescribe = (medicine) => as('dr-lee', 'prescribe', '--medicine', medicine, '--dosage', '5 mg daily');
@@ -430,6 +431,11 @@ async function shareMedicinesForAYear() {
     const current = (await as(doctor, 'chart')).summary.medicines.map((one) => one.text).join();
     return /Apixaban/.test(current) && !/Warfarin/.test(current);
   });
+  await app.to('Home');
+  await app.sees('Apixaban');
+  await main().getByText(/(stopped|停药).*Warfarin/).first().waitFor();
+  await app.press('Mark all as read');
+  await app.sees('You have no new records');
 }
 
 // A failed step leaves the others to run.
@@ -496,7 +502,7 @@ await runAndReset(net, async () => {
   await net.settle();
   try {
     for (const step of [welcome, begin, writeRecords, read, share, emergency, addHospital, receipt, openPdf]) await attempt(step);
-    for (const step of [otherScreens, replaceCard, offline, comeBack, shareMedicinesForAYear]) await attempt(step);
+    for (const step of [otherScreens, replaceCard, offline, shareMedicinesForAYear, comeBack]) await attempt(step);
     assert.equal(wrong.length, 0);
   } catch (error) {
     for (const page of phones.flatMap((one) => one.pages())) console.error(await page.innerText('body'));
