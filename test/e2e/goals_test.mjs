@@ -433,7 +433,7 @@ async function shareMedicinesForAYear() {
   });
   await app.to('Home');
   await app.sees('Apixaban');
-  await main().getByText(/(stopped|停药).*Warfarin/).first().waitFor();
+  await app.sees(/(stopped|停药).*Warfarin/);
   await app.press('Mark all as read');
   await app.sees('You have no new records');
 }

@@ -22,13 +22,26 @@ std::vector<RecordPlace> numbers_at(const RecordNames& records, const Identity& 
   return all;
 }
 
+// A restore can make an earlier version current again, or have it sent anew, so all versions of a record are withheld with it.
+std::map<RecordPlace, RecordDigest> unchosen_versions(const WriteSet& step, const ConsentChoice& choice, const Identity& hospital,
+                                                      const std::vector<TransactionHash>& records) {
+  std::map<RecordPlace, RecordDigest> digests;
+  for (const TransactionHash& newest : records) {
+    for (const TransactionHash& htxm : versions_up_to(step, newest)) {
+      const auto name = step.get(records_by_hash, htxm);
+      if (name && name->hospital == hospital && !choice.chosen.contains(*name))
+        digests.emplace(name->place, held_digest(step, htxm).value_or(RecordDigest{}));
+    }
+  }
+  return digests;
+}
+
 // Mail brings records ahead of the cursor. They count as old while none is missing between them. One beyond a gap, which
 // the patient saw and did not choose, has to be named. Version 3 names no old repeat, since the hospital would hide all its names.
 Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Identity& hospital) {
   const std::optional<RecordPlace> cursor = cursor_at(step, hospital).after;
   Withheld withheld;
   std::vector<TransactionHash> named;
-  std::map<RecordPlace, RecordDigest> digests;
   RecordPlace next{1, 1};
   step.for_each_under(held_records, encode(hospital), [&](const RecordName& name, const HeldRecord& record) {
     const RecordPlace& place = name.place;
@@ -41,14 +54,7 @@ Withheld withheld_at(const WriteSet& step, const ConsentChoice& choice, const Id
     if (!choice.chosen.contains(name) && (hides_names || !withheld.is_old(place))) named.push_back(record.htxm());
     return true;
   });
-  // A restore can make an earlier version current again, or have it sent anew.
-  for (const TransactionHash& newest : named) {
-    for (const TransactionHash& htxm : versions_up_to(step, newest)) {
-      const auto name = step.get(records_by_hash, htxm);
-      if (name && name->hospital == hospital && !choice.chosen.contains(*name))
-        digests.emplace(name->place, held_digest(step, htxm).value_or(RecordDigest{}));
-    }
-  }
+  std::map<RecordPlace, RecordDigest> digests = unchosen_versions(step, choice, hospital, named);
   for (const RecordPlace& place : numbers_at(choice.for_safety, hospital)) digests.emplace(place, RecordDigest{});
   for (const auto& [place, digest] : digests) withheld.records.items.push_back({place, digest});
   if (choice.version >= 3) withheld.set_version_3();
