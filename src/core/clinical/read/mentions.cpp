@@ -47,7 +47,13 @@ std::string_view take_word(std::string_view& text) {
 
 std::string shorter_form(std::string_view name) {
   constexpr std::size_t shortest = 7;  // bytes, so three Chinese characters
-  std::string rest(name.substr(0, std::min(name.find(", "), name.find(" ("))));
+  std::string rest(name);
+  // A parenthesis can stand before the noun, as in "systolic (congestive) heart failure".
+  if (const std::size_t open = rest.find(" ("); open != std::string::npos) {
+    const std::size_t close = rest.find(')', open);
+    rest.erase(open, close == std::string::npos ? close : close + 1 - open);
+  }
+  rest.erase(std::min(rest.find(", "), rest.size()));
   for (const std::string_view qualifier :
        {"recurrent ", "severe ", "moderate ", "mild ", "acute ", "chronic ", "major ", "active ", "latent ", "primary ", "secondary ",
         "sodium ", "复发性", "重度", "中度", "轻度", "急性", "慢性"}) {

@@ -293,6 +293,9 @@ TEST(disclosure, a_shorter_form_repeats_a_name) {
   EXPECT_TRUE(is_repeat(diagnosed("Chlamydia infection"), remark("Treated for chlamydia")));
   EXPECT_TRUE(is_repeat(diagnosed("慢性乙型病毒性肝炎"), diagnosed("乙型病毒性肝炎")));
   EXPECT_TRUE(is_repeat(prescribed("Sodium valproate 500 mg"), prescribed("Valproate")));
+  EXPECT_TRUE(is_repeat(diagnosed("Systolic (congestive) heart failure"), remark("Known systolic heart failure")));
+  EXPECT_TRUE(is_repeat(diagnosed("Schizophrenia (paranoid type"), remark("Known schizophrenia")));
+  EXPECT_FALSE(is_repeat(diagnosed("Systolic (congestive) heart failure"), remark("Systolic pressure 120")));
   EXPECT_FALSE(is_repeat(diagnosed("Chronic pain"), remark("No pain")));
   EXPECT_FALSE(is_repeat(diagnosed("Respiratory infection"), remark("Respiratory rate 14")));
   EXPECT_FALSE(is_repeat(diagnosed("Chronic hepatitis C"), remark("Vaccinated against hepatitis B")));
