@@ -283,11 +283,21 @@ bool DisclosureJudge::makes_repeat(const Update& update) const {
 std::vector<HiddenName> DisclosureJudge::hidden_names_in(std::size_t i, bool is_version) const {
   const bool is_passing_stop = !options_.holds_stops && stops_a_medicine(facts(i));
   std::vector<HiddenName> found;
+  // A shorter form tells nothing new if a record that the reader has gave that very diagnosis before the name was hidden.
+  const auto is_old_news = [&](const HiddenName& one) {
+    if (!is_listed_name(facts(i).short_mentions, one.name)) return false;
+    const Name shorter{shorter_form(one.name.value)};
+    const auto gave_it = [&](std::size_t record) {
+      return records_[record].batch < records_[one.source.value()].batch && is_listed_name(facts(record).diagnoses, shorter);
+    };
+    const auto holders = known_.open_diagnoses.find(shorter);
+    return gave_it(i) || (holders != known_.open_diagnoses.end() && std::ranges::any_of(holders->second, gave_it));
+  };
   std::vector<Name> mentions = (is_version ? facts(i).new_mentions : facts(i).mentions).items;
   if (!is_version) mentions.insert(mentions.end(), facts(i).short_mentions.items.begin(), facts(i).short_mentions.items.end());
   for (const Name& name : mentions) {
     auto one = hidden(name, i);
-    if (one && (one->kind != NameKind::medicine || !is_passing_stop)) found.push_back(std::move(*one));
+    if (one && (one->kind != NameKind::medicine || !is_passing_stop) && !is_old_news(*one)) found.push_back(std::move(*one));
   }
   for (const Ingredient& ingredient : facts(i).ingredients.items) {
     auto one = ingredient.is_given || options_.holds_stops ? hidden(ingredient, i) : std::nullopt;

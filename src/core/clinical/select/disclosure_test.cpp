@@ -302,6 +302,15 @@ TEST(disclosure, a_shorter_form_repeats_a_name) {
   EXPECT_FALSE(is_repeat(prescribed("Sodium chloride 0.9 %"), remark("Chloride 101")));
 }
 
+TEST(disclosure, a_shorter_form_that_was_diagnosed_before_the_secret_is_no_repeat) {
+  const std::string shorter = diagnosed("Heart failure"), whole = diagnosed("Heart failure, unspecified");
+  const std::vector<Written> records{shorter, whole, remark("Known heart failure"), whole};
+  EXPECT_EQ(verdicts(records, as_withheld({1})), "xwx-");
+  EXPECT_EQ(verdicts(records, as_withheld({1}), {.looks_back = true}), "xwx-");
+  EXPECT_EQ(verdicts(records, {{0, unshared}, {1, withheld}}), "xw--");
+  EXPECT_EQ(verdicts({whole, bundle({allergic_to("Latex"), shorter}), remark("Known heart failure")}), "ws-");
+}
+
 TEST(disclosure, a_ticked_shorter_form_opens_nothing) {
   EXPECT_EQ(verdicts({diagnosed("Chronic hepatitis C"), remark("Hepatitis C test ordered"), diagnosed("Chronic hepatitis C")},
                      {{0, withheld}, {1, ticked}}),
