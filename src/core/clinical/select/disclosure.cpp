@@ -45,6 +45,18 @@ std::optional<std::size_t> first_holder(const std::map<Key, std::set<std::size_t
   return found == holders.end() || found->second.empty() ? std::nullopt : std::optional(*found->second.begin());
 }
 
+// Returns the diagnoses that a record makes known. Billing codes say "Gout, unspecified" for gout, which older terms do not equate.
+RecordFacts::Names diagnoses_told_by(const RecordFacts& facts, bool is_strict) {
+  constexpr std::string_view before = "unspecified ", after = ", unspecified";
+  RecordFacts::Names all = facts.diagnoses;
+  if (is_strict) return all;
+  for (const RecordFacts::Name& name : facts.diagnoses.items) {
+    if (name.value.starts_with(before)) all.items.push_back({name.value.substr(before.size())});
+    if (name.value.ends_with(after)) all.items.push_back({name.value.substr(0, name.value.size() - after.size())});
+  }
+  return all;
+}
+
 // Visits the reasons and the keys of the ingredients that a record states, and its diagnoses.
 void for_each_stated_name(const RecordFacts& facts, const std::function<void(const RecordFacts::Name&)>& visit) {
   for (const RecordFacts::Name& name : facts.diagnoses.items) visit(name);
@@ -133,7 +145,10 @@ void DisclosureJudge::open_ticked_names() {
   for (const std::size_t i : order_) {
     if (records_[i].is_by_reader || records_[i].standing != Standing::ticked) continue;
     for_each_stated_name(facts(i), [&](const Name& name) { known_.open_others[name].insert(i); });
-    for (const Name& name : facts(i).diagnoses.items) known_.open_diagnoses[name].insert(i);
+    for (const Name& name : diagnoses_told_by(facts(i), is_strict()).items) {
+      known_.open_diagnoses[name].insert(i);
+      known_.open_others[name].insert(i);
+    }
     for (const Name& name : facts(i).mentions.items) {
       const auto stated = first_stated.find(name);
       if (stated == first_stated.end() || stated->second > records_[i].batch || (is_strict() && is_ingredient_key(name.value))) continue;
@@ -220,8 +235,9 @@ void DisclosureJudge::remember(std::size_t i) {
       if (!hidden(name)) holders[name].insert(i);
     }
   };
-  if (!is_strict()) open(known_.open_diagnoses, facts(i).diagnoses);
-  open(known_.open_others, facts(i).diagnoses);
+  const RecordFacts::Names diagnoses = diagnoses_told_by(facts(i), is_strict());
+  if (!is_strict()) open(known_.open_diagnoses, diagnoses);
+  open(known_.open_others, diagnoses);
   open(known_.open_others, facts(i).indications);
   for (const Ingredient& one : facts(i).ingredients.items) {
     if (!hidden(one)) open(known_.open_others, one.keys);
@@ -236,10 +252,12 @@ void DisclosureJudge::forget(std::size_t i) {
   }
   for (const auto& entry : links_[i].ended) known_.ended[entry].erase(i);
   if (records_[i].standing == Standing::ticked) return;
-  for_each_stated_name(facts(i), [&](const Name& name) {
+  const auto close = [&](const Name& name) {
     known_.open_diagnoses[name].erase(i);
     known_.open_others[name].erase(i);
-  });
+  };
+  for_each_stated_name(facts(i), close);
+  std::ranges::for_each(diagnoses_told_by(facts(i), is_strict()).items, close);
 }
 
 Disclosure DisclosureJudge::assess(std::size_t i, bool is_version) const {

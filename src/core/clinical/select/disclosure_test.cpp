@@ -311,6 +311,20 @@ TEST(disclosure, a_shorter_form_that_was_diagnosed_before_the_secret_is_no_repea
   EXPECT_EQ(verdicts({whole, bundle({allergic_to("Latex"), shorter}), remark("Known heart failure")}), "ws-");
 }
 
+TEST(disclosure, an_unspecified_diagnosis_opens_its_plain_name) {
+  const std::string plain = diagnosed("Gout"), billed = diagnosed("Gout, unspecified");
+  const std::vector<Written> records{billed, plain, remark("Known gout")};
+  EXPECT_EQ(verdicts(records, as_withheld({1}), {.looks_back = true}), "xwx");
+  EXPECT_EQ(verdicts(records, {{0, ticked}, {1, withheld}}), "xwx");
+  EXPECT_EQ(verdicts(records, {{0, ticked}, {1, withheld}}, {JudgedFor::older_consent}), "xw-");
+  EXPECT_EQ(verdicts({diagnosed("Unspecified dementia"), diagnosed("Dementia"), remark("Known dementia")}, as_withheld({1})), "xwx");
+  EXPECT_EQ(verdicts({diagnosed("Gout, suspected"), plain, remark("Known gout")}, as_withheld({1})), "xw-");
+  EXPECT_EQ(verdicts({plain, bundle({allergic_to("Latex"), billed}), remark("Known gout")}), "ws-");
+  File corrected({billed, remark("Wrong patient"), plain, remark("Known gout")}, as_withheld({2}));
+  corrected.records[1].replaces = 0;
+  EXPECT_EQ(corrected.verdicts(), "xxw-");
+}
+
 TEST(disclosure, a_ticked_shorter_form_opens_nothing) {
   EXPECT_EQ(verdicts({diagnosed("Chronic hepatitis C"), remark("Hepatitis C test ordered"), diagnosed("Chronic hepatitis C")},
                      {{0, withheld}, {1, ticked}}),
