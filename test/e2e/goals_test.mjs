@@ -473,7 +473,7 @@ async function recover(way, name) {
 async function comeBack() {
   const before = await emergencyCode();
   const { identity } = (await app.lastCall('status')).report;
-  const hasRecords = () => app.to('Health').then(() => app.sees('Rash'));
+  const hasRecords = () => app.to('Health').then(() => app.sees('Apixaban'));
   await phones[0].close();
   await newPhone();
   await goal('recover on a new phone', 5, () => recover('I have a recovery code', 'new-phone'));
