@@ -1,4 +1,5 @@
 // People join, add hospitals, change devices, get new keys, come of age and leave.
+import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../../../tools/devnet/patience.mjs';
@@ -91,11 +92,13 @@ async function printCard(family: Family, person: Person, at: Hospital) {
     emergencyCard: family.newFile('emergency-card', code),
   });
   person.hasCard = true;
-  const isConfirmed = async () =>
-    (await family.staff(at, 'clerk').do('hospital paper-patients', {})).patients.some(
-      (row) => row.patient === patient && row.has_card && !row.unconfirmed,
-    );
-  await eventually('the printed card is confirmed', isConfirmed, { patience: 90_000 });
+  const { patients } = await family.staff(at, 'clerk').do('hospital paper-patients', {});
+  assert(patients.some((row) => row.patient === patient && row.has_card));
+  // The sheet says that the card starts working in a few minutes, which is when MED has made its keyslot final.
+  const { truth } = family;
+  const doctor = truth.doctors.find((one) => truth.isInStanding(one) && one.hospital !== truth.down);
+  const isFinal = async () => !doctor || (await family.agent(doctor).try('doctor emergency-locks', { card: own.emergencyCard })).isDone;
+  await eventually('the printed card works', isFinal, { patience: 90_000 });
 }
 
 function careBeforeLink(family: Family, person: Person, at: Hospital): Link['care'] {
