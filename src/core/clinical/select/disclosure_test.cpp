@@ -318,7 +318,7 @@ TEST(disclosure, an_unspecified_diagnosis_opens_its_plain_name) {
   EXPECT_EQ(verdicts(records, {{0, ticked}, {1, withheld}}), "xwx");
   EXPECT_EQ(verdicts(records, {{0, ticked}, {1, withheld}}, {JudgedFor::older_consent}), "xw-");
   EXPECT_EQ(verdicts({diagnosed("Unspecified dementia"), diagnosed("Dementia"), remark("Known dementia")}, as_withheld({1})), "xwx");
-  EXPECT_EQ(verdicts({diagnosed("Gout, suspected"), plain, remark("Known gout")}, as_withheld({1})), "xw-");
+  EXPECT_EQ(File({diagnosed("Gout, suspected"), plain, remark("Known gout")}, as_withheld({1})).verdicts(), "xw-");
   EXPECT_EQ(verdicts({plain, bundle({allergic_to("Latex"), billed}), remark("Known gout")}), "ws-");
   File corrected({billed, remark("Wrong patient"), plain, remark("Known gout")}, as_withheld({2}));
   corrected.records[1].replaces = 0;
