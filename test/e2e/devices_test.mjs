@@ -54,7 +54,9 @@ async function oneGrantsAndTheOtherRevokes() {
   assert.deepEqual(await common('accesses', concern), ['']);
   assert.deepEqual(await common('requests', (one) => one.question), []);
   await tablet('revoke', grant);
-  assert.deepEqual(await common('grants', (one) => [one.question, one.state]), [[question, 'revoked']]);
+  // The consent has a grant without records at the second hospital, which ends with it.
+  const revoked = [question, 'revoked'];
+  assert.deepEqual(await common('grants', (one) => [one.question, one.state]), [revoked, revoked]);
 }
 
 async function bothWriteOneIndex() {
