@@ -329,8 +329,11 @@ async function expectGapUntilImport(who, hospital) {
 
   await net.importFor(hospital, who, allergy(who, 'Iohexol'));
   assert(!(await isListed()), 'the front desk still lists the patient');
-  const later = await net.emergencyChart(chen, who);
-  assert.deepEqual([namesOf(later.allergies), sourceOf(later, hospital).state], [['Iohexol'], 'current']);
+  // An emergency finds a hospital that was just added once its entry is final on MED, and a wallet does not report that.
+  await soon('an emergency has the imported care', async () => {
+    const later = await net.emergencyChart(chen, who);
+    assert.deepEqual([namesOf(later.allergies), sourceOf(later, hospital)?.state], [['Iohexol'], 'current']);
+  });
   await soon('the family doctor is no longer warned', async () => assert.notEqual(sourceOf(await chart(), hospital).reason, 'removed'));
 }
 
