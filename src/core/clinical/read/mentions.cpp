@@ -47,17 +47,16 @@ std::string_view take_word(std::string_view& text) {
 
 std::string shorter_form(std::string_view name) {
   constexpr std::size_t shortest = 7;  // bytes, so three Chinese characters
-  std::string rest(name);
-  // A parenthesis can stand before the noun, as in "systolic (congestive) heart failure".
-  if (const std::size_t open = rest.find(" ("); open != std::string::npos) {
-    const std::size_t close = rest.find(')', open);
-    rest.erase(open, close == std::string::npos ? close : close + 1 - open);
-  }
-  rest.erase(std::min(rest.find(", "), rest.size()));
+  std::string rest(name.substr(0, name.find(", ")));
   for (const std::string_view qualifier :
        {"recurrent ", "severe ", "moderate ", "mild ", "acute ", "chronic ", "major ", "active ", "latent ", "primary ", "secondary ",
         "sodium ", "复发性", "重度", "中度", "轻度", "急性", "慢性"}) {
     if (rest.starts_with(qualifier)) rest.erase(0, qualifier.size());
+  }
+  // A parenthesis ends the name, unless it follows a single word, as in "systolic (congestive) heart failure".
+  if (const std::size_t open = rest.find(" ("); open != std::string::npos) {
+    const std::size_t close = rest.find(' ') == open ? rest.find(')', open) : std::string::npos;
+    rest.erase(open, close == std::string::npos ? close : close + 1 - open);
   }
   if (rest.starts_with("hiv-1") || rest.starts_with("hiv-2")) rest.erase(3, 2);
   // The word before "infection" names a germ, unless it is a short one or an adjective.

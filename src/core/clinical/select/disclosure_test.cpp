@@ -295,6 +295,8 @@ TEST(disclosure, a_shorter_form_repeats_a_name) {
   EXPECT_TRUE(is_repeat(prescribed("Sodium valproate 500 mg"), prescribed("Valproate")));
   EXPECT_TRUE(is_repeat(diagnosed("Systolic (congestive) heart failure"), remark("Known systolic heart failure")));
   EXPECT_TRUE(is_repeat(diagnosed("Schizophrenia (paranoid type"), remark("Known schizophrenia")));
+  EXPECT_TRUE(is_repeat(diagnosed("Human immunodeficiency virus (HIV) disease"), remark("Has human immunodeficiency virus infection")));
+  EXPECT_FALSE(is_repeat(diagnosed("Chronic systolic (congestive) heart failure"), remark("Systolic pressure 120")));
   EXPECT_FALSE(is_repeat(diagnosed("Systolic (congestive) heart failure"), remark("Systolic pressure 120")));
   EXPECT_FALSE(is_repeat(diagnosed("Chronic pain"), remark("No pain")));
   EXPECT_FALSE(is_repeat(diagnosed("Respiratory infection"), remark("Respiratory rate 14")));
