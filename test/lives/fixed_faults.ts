@@ -64,6 +64,14 @@ export const fixedFaults: Record<string, string> = {
   'A parent gets restored access at a hospital that was added in the app.':
     'join who=adult; join who=child; addHospital who=child at=h3 how=app; restoreAccess who=child; visitDesk who=child at=h3',
 
+  // One file for each person
+  "The officer's search has the reads from before new keys.":
+    'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; signOutOthers from=phone',
+  'The audit log keeps its titles when a front desk restores access.':
+    'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; restoreAccess',
+  'The export for a parent omits a confidential read from before new keys.': `join who=child;
+    write who=child by=staff-h1 kind=note label=sensitive; firstCard who=child; emergency who=child by=staff-h4; restoreAccess who=child`,
+
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,

@@ -45,9 +45,6 @@ const changesEntry = ({ event, args }: Step) =>
   [...newKeys, ...carerChanges, 'visitDesk', 'rename', 'register'].includes(event) || (event === 'addHospital' && args.how === 'desk');
 const keyChanges = (sighting: Sighting) => stepsOf(sighting, ...newKeys);
 const hasNewKeysSince = (id: number, sighting: Sighting) => keyChanges(sighting).some((step) => step.id > id);
-/** The doctor has read the record under earlier keys. A hospital keeps those until the patient visits it. */
-const isReadBeforeNewKeys = (sighting: Sighting) =>
-  keyChanges(sighting).length > 0 && stepsOf(sighting, ...newKeys, 'visitDesk').some(({ id }) => id >= (sighting.readAt ?? Infinity));
 const hasPostedWithdrawal = ({ fact }: MedicalRecord) =>
   fact.records.some(({ role, author }) => role === 'withdrawal' && author === 'post');
 
@@ -59,25 +56,6 @@ const sharesProduct = about(
 
 export const knownFaults: KnownFault[] = [
   // New keys, and ended rights
-  {
-    id: 'search-after-new-keys',
-    what: "After new keys, the privacy officer's search for the patient lacks the earlier reads.",
-    patterns: { 'not in search': isReadBeforeNewKeys },
-    example: 'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; signOutOthers from=phone',
-  },
-  {
-    id: 'titles-after-new-keys',
-    what: 'After new keys, the earlier entries of the audit log lose their titles.',
-    patterns: { 'no title in log': isReadBeforeNewKeys },
-    example: 'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; restoreAccess',
-  },
-  {
-    id: 'export-after-new-keys',
-    what: "After new keys, the export for a parent lists the read of a child's confidential record.",
-    patterns: { 'read exported': about(({ id }, sighting) => hasNewKeysSince(id, sighting)) },
-    example: `join who=child; write who=child by=staff-h1 kind=note label=sensitive; firstCard who=child; emergency who=child by=staff-h4;
-      restoreAccess who=child`,
-  },
   {
     id: 'answer-after-new-keys',
     what: 'The answer to a report does not reach a patient whose access the front desk has restored.',

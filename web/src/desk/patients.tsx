@@ -13,7 +13,7 @@ import { Later } from "./later.ts";
 import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { searchFor, useSettled } from "./patient_search.ts";
-import { formerEntries, nameIn, usePeople } from "./people.ts";
+import { nameIn, usePeople } from "./people.ts";
 import { NumbersCard } from "./record_numbers.tsx";
 import { FoundRecords } from "./records.tsx";
 import { RepresentativeCard } from "./representative.tsx";
@@ -86,6 +86,7 @@ export function PatientPage({ patient }: { patient: string }) {
   const awaited = useReport("missing-care", known || !people.has(patient) ? undefined : {}).report?.patients;
   const mayName = mayChange && (!!known || !!awaited?.some((one) => one.patient === patient));
   const [isNaming, setNaming] = useState(false);
+  if (known?.replaced_by && people.get(known.replaced_by)) return <PatientPage patient={known.replaced_by} />;
   return (
     <Page title={nameIn(people, patient)} up={["patients"]}>
       {known?.standing && <LaterStanding draw={(later) => known.standing && <later.StandingNotices of={known.standing} />} />}
@@ -102,17 +103,7 @@ export function PatientPage({ patient }: { patient: string }) {
             {say("patients_log")}
           </a>
         )}
-        {mayAudit && formerEntries(people, patient).map((one) => (
-          <a key={one.patient} class="button" href={addressOf("log", one.patient)}>
-            {say("earlier_log", { date: one.last ? formatDate(one.last) : "" })}
-          </a>
-        ))}
         {mayName && <Button onPress={() => setNaming(true)}>{say("edit_name")}</Button>}
-        {known?.replaced_by && (
-          <a class="button main" href={addressOf("patients", known.replaced_by)}>
-            {say("present_entry")}
-          </a>
-        )}
         {mayChange && !known?.replaced_by && (
           <a class="button" href={addressOf("patients", "invite", patient)}>
             {say("readmit")}

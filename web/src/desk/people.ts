@@ -72,11 +72,5 @@ export function nameIn(people: People, patient: string): string {
 
 export function nameAndBirth(people: People, patient: string): string {
   const born = people.get(patient)?.born;
-  return [nameIn(people, patient), born && formatDay(born), people.get(patient)?.replaced_by && say("former_entry")].filter(Boolean).join(" ");
-}
-
-// Returns the identities that a patient had before getting new keys. The audit log has their accesses under those.
-export function formerEntries(people: People, patient: string): Patient[] {
-  const former = people.get(patient)?.former?.flatMap((one) => people.get(one) ?? []) ?? [];
-  return former.filter((one) => one.replaced_by === patient).flatMap((one) => [one, ...formerEntries(people, one.patient)]);
+  return [nameIn(people, patient), born && formatDay(born)].filter(Boolean).join(" ");
 }

@@ -240,9 +240,6 @@ export const { say, tell, table } = wordsOf({
 
   // A registered patient's invitation.
   pick_registered: ["Already registered? Choose the patient", "已登记过？请选择患者"],
-  former_entry: ["(earlier entry)", "（原档案）"],
-  present_entry: ["Open the current entry", "打开现用档案"],
-  earlier_log: ["Accesses until {date}", "{date}及之前的访问记录"],
   readmit_why: ["The app that uses this code gets all of the patient's records here. If it had lost access, earlier consents end and emergency access must be set up again. An app that still works keeps both.", "使用此邀请码的应用将取得该患者在本院的全部病历。如属恢复访问，此前的授权将失效，紧急访问也须重新设置。应用如仍可正常使用，这两项均保留。"],
   readmit_of: ["Invite {name} again", "重新邀请 {name}"],
   proof: ["How did you check their identity, and what happened?", "如何确认身份？发生了什么？"],

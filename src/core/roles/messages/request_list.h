@@ -92,7 +92,7 @@
   X(ListInvitations,      ConsolePage<PendingInvitation>, administrator,                 nothing,               15, console, 5) \
   X(ListNamesakes,        ConsolePage<NamePatient>,       administrator,                 birth_index,           15, console, 6) \
   X(KeepDeskCode,         Done,                           administrator,                 nothing,               15, front_desk, 0) \
-  X(UseDeskCode,          Done,                           any_patient | former_representative, nothing,               15, front_desk, 1) \
+  X(UseDeskCode,          Done,                           any_patient | former_representative | replaced_keys, nothing, 15, front_desk, 1) \
   X(SetRepresentative,    Representation,                 administrator,                 nothing,               15, front_desk, 2) \
   X(AskOwnEntry,          OwnEntry,                       any_patient | former_representative, due_orders,            15, front_desk, 3) \
   X(AskGiver,             std::optional<Representative>,  any_doctor,                    nothing,               15, front_desk, 4) \

@@ -4,15 +4,17 @@
 #include <iostream>
 
 #include "core/clinical/read/original.h"
-#include "core/roles/hospital/audit/earlier_log.h"
+#include "core/roles/hospital/audit/audit_index.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/file_analysis.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/records/patient_file.h"
+#include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/known_rights.h"
+#include "core/roles/hospital/state/name_changes.h"
 #include "host/hospital/records/long_value_mover.h"
 #include "host/hospital/state/record_context.h"
 #include "host/runtime/migrations.h"
@@ -57,6 +59,8 @@ constexpr TableMigrations<Time> hospital_migrations{
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::extend_older_facts(step, from); },
     queue_patient_files,  // for derivation 5
     note_moved_batches,
+    [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::recover_former_places(step, from); },
+    [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::uncount_notices(step, from); },
 };
 
 }  // namespace

@@ -3,7 +3,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/roles/hospital/audit/earlier_log.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"

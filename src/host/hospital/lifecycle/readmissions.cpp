@@ -15,6 +15,8 @@ void RecordReadmissions::on(RecordCall call, roles::Readmit order) {
     return context_.commit(call, step, roles::Done{});
   }
   if (is_own && call.caller != order.before) return context_.refuse(call, Reject::caller_other);
+  // Only a code of the front desk gives records to another name, because one mistyped id would give them to a stranger.
+  if (!is_own && order.patient != order.before) return context_.refuse(call, Reject::readmission);
   const Bytes about = about_patient(order.before);
   context_.run_exclusive(std::move(call), about, [this, is_own, order = std::move(order)](RecordCall mine) {
     const roles::WriteSet step = context_.step();

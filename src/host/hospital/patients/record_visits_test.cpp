@@ -25,6 +25,8 @@ TEST_F(record_readmission, of_a_patient_without_her_keys_gives_her_all_records_a
   EXPECT_EQ(refusal(doctor().identity(), order()), name_of(Reject::caller_other));
   EXPECT_EQ(refusal(patient(), order()), name_of(Reject::readmission)) << "she orders nothing but another name";
   EXPECT_EQ(refusal(hospital().identity(), roles::Readmit{patient(), doctor().identity(), {"no patient"}}), name_of(Reject::readmission));
+  const roles::Readmit mistyped{{Role::patient, {"stranger"}, 1}, patient(), {"two typed ids"}};
+  EXPECT_EQ(refusal(hospital().identity(), mistyped), name_of(Reject::readmission));
   EXPECT_TRUE(get<roles::Accesses>(patient(), roles::AskAccesses{}).is_all);
 
   get<roles::Done>(hospital().identity(), order());

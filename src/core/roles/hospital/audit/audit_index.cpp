@@ -1,11 +1,13 @@
 #include "core/roles/hospital/audit/audit_index.h"
 
 #include <algorithm>
+#include <map>
 
 #include "core/roles/emergency/lookup.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/hospital/state/console_page.h"
+#include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 #include "core/roles/logged_entry.h"
 
@@ -24,7 +26,8 @@ struct SkimmedEntry {
 };
 
 using AuditList = std::pair<LogChain, std::optional<Identity>>;  // nobody's has all entries
-using AuditKey = std::pair<AuditList, std::pair<std::uint64_t, std::uint64_t>>;  // with time and number inverted
+using AuditPosition = std::pair<std::uint64_t, std::uint64_t>;  // the time and the number, both inverted
+using AuditKey = std::pair<AuditList, AuditPosition>;
 
 constexpr Table<AuditKey, AuditEntry> audit_entries{hospital_table::audit_entries};
 constexpr Table<Identity, Byte> audited_names{hospital_table::audited_names};
@@ -70,16 +73,80 @@ AuditEntry without_proofs(const SkimmedEntry& logged) {
   return entry;
 }
 
+bool has_confidential_record(const WriteSet& step, const Identity& patient) {
+  return std::ranges::any_of(holds_of(step, file_name_of(step, patient)), [](const auto& one) { return one.second.mark.is_confidential; });
+}
+
+// Merges lists of the index into one page. Each list is read only as far as a page of it alone would reach.
+class AuditPageMerger {
+ public:
+  AuditPageMerger(const WriteSet& step, const SearchLog& search) : step_(step), search_(search) {}
+
+  void read(const AuditList& list, const auto& is_wanted) {
+    const AuditPosition newest(~search_.filter.to.value(), 0);
+    const AuditKey first(list, std::max(newest, decode<AuditPosition>(search_.cursor.value).value_or(newest)));
+    std::size_t rows = 0, taken = 0;
+    step_.for_each_from(audit_entries, encode(list), encode(first), [&](const AuditKey& key, AuditEntry entry) {
+      if (entry.time < search_.filter.from || ends_before(key.second, rows++, taken)) return false;
+      if (!is_wanted(entry)) return true;
+      ++taken;
+      rows += entry.records.items.size();
+      found_.emplace(key.second, std::move(entry));
+      return true;
+    });
+  }
+
+  ConsolePage<AuditEntry> take_page() {
+    ConsolePage<AuditEntry> page;
+    std::size_t rows = 0;
+    for (auto& [position, entry] : found_) {
+      if (ends_before(position, rows++, page.rows.items.size())) break;
+      rows += page.rows.items.emplace_back(std::move(entry)).records.items.size();
+    }
+    if (next_) page.next.value = encode(*next_);
+    return page;
+  }
+
+ private:
+  // Says whether a position is beyond the page, and ends the page there if it is full.
+  bool ends_before(const AuditPosition& position, std::size_t rows, std::size_t entries) {
+    if (rows >= console_page_rows || entries >= search_.most) next_ = std::min(position, next_.value_or(position));
+    return next_ && position >= *next_;
+  }
+
+  const WriteSet& step_;
+  const SearchLog& search_;
+  std::map<AuditPosition, AuditEntry> found_;
+  std::optional<AuditPosition> next_;
+};
+
 }  // namespace
 
 void describe_records(const WriteSet& step, const Identity& patient, AuditedRecords& records) {
+  std::optional<bool> may_be_confidential;
   for (AuditedRecord& one : records.items) {
-    const auto held = record_at(step, patient, one.place);
-    if (held) one.title = title_for_staff(step, held->first, held->second);
-    one.is_erased = !held && held.error() == Reject::record_erased;
-    if (one.is_erased && hold_of(step, step.get(records_by_place, {patient, one.place}).value()).mark.is_confidential)
-      one.title = {confidential_title};
+    auto htxm = step.get(records_by_place, {patient, one.place});
+    if (!htxm) htxm = step.get(former_places, {patient, one.place});
+    if (const auto held = htxm ? step.get(held_records, *htxm) : std::nullopt) {
+      one.is_erased = held->is_erased;
+      if (!one.is_erased) one.title = title_for_staff(step, *htxm, *held);
+      if (one.is_erased && hold_of(step, *htxm).mark.is_confidential) one.title = {confidential_title};
+      continue;
+    }
+    if (!may_be_confidential) may_be_confidential = has_confidential_record(step, patient);
+    if (*may_be_confidential) one.title = {confidential_title};
   }
+}
+
+Bytes recover_former_places(WriteSet& step, const Bytes& from) {
+  constexpr Table<std::uint64_t, SkimmedEntry> sent{hospital_table::sent_entries};
+  ConsoleCursor next;
+  for (const auto& [number, entry] : read_page(step, sent, {}, {from}, next)) {
+    const auto* const record = std::get_if<SentToPatient>(&entry.right);
+    if (record != nullptr && !step.get(records_by_place, {entry.patient, record->place}))
+      step.put(former_places, {entry.patient, record->place}, record->htxm);
+  }
+  return next.value;
 }
 
 AuditEntry audit_entry(const LogEntry& entry) {
@@ -105,12 +172,17 @@ std::optional<AuditEntry> index_log_entry(WriteSet& step, LogChain chain, std::u
 }
 
 NameMatch::NameMatch(const WriteSet& step, Role role, const Text<0, 64>& text) : wanted_{role, {text.value}, 1} {
-  if (!text.value.empty() && step.get(audited_names, wanted_)) whole_ = wanted_;
+  if (text.value.empty()) return;
+  whole_ = names_in_file(step, wanted_);
+  if (whole_.size() == 1 && !step.get(audited_names, wanted_)) whole_.clear();
+  for (Identity& one : whole_) one = first_version(one);
 }
 
-bool NameMatch::matches(const Identity& who) const {
-  if (whole_) return first_version(who) == wanted_;
-  return wanted_.name.value.empty() || (who.role == wanted_.role && who.name.value.starts_with(wanted_.name.value));
+bool NameMatch::matches(const WriteSet& step, const Identity& who) const {
+  if (wanted_.name.value.empty()) return true;
+  if (!whole_.empty()) return std::ranges::count(whole_, first_version(who)) > 0;
+  const auto has_beginning = [&](const Identity& one) { return one.name.value.starts_with(wanted_.name.value); };
+  return who.role == wanted_.role && std::ranges::any_of(names_in_file(step, who), has_beginning);
 }
 
 void note_audited(WriteSet& step, const Identity& who) { step.put(audited_names, first_version(who), Byte{0}); }
@@ -119,22 +191,15 @@ ConsolePage<AuditEntry> search_log(const WriteSet& step, const SearchLog& search
   const AuditFilter& filter = search.filter;
   const NameMatch doctor(step, Role::doctor, filter.doctor), patient(step, Role::patient, filter.patient);
   const auto is_wanted = [&](const AuditEntry& entry) {
-    return patient.matches(entry.patient) && (entry.licence ? doctor.matches(entry.licence->doctor) : filter.doctor.value.empty()) &&
-           (search.kinds.items.empty() || std::ranges::count(search.kinds.items, entry.kind) > 0);
+    return (search.kinds.items.empty() || std::ranges::count(search.kinds.items, entry.kind) > 0) &&
+           (entry.licence ? doctor.matches(step, entry.licence->doctor) : filter.doctor.value.empty()) &&
+           patient.matches(step, entry.patient);
   };
-  const AuditList list{search.chain, patient.whole() ? patient.whole() : doctor.whole()};
-  const Bytes first = resume_at(encode(list), encode(std::pair(list, ~filter.to.value())), search.cursor);
-  ConsolePage<AuditEntry> page;
-  std::size_t rows = 0;
-  step.for_each_from(audit_entries, encode(list), first, [&](const AuditKey& key, AuditEntry entry) {
-    if (entry.time < filter.from) return false;
-    if (rows++ >= console_page_rows || page.rows.items.size() >= search.most) {
-      page.next.value = encode(key);
-      return false;
-    }
-    if (is_wanted(entry)) rows += page.rows.items.emplace_back(std::move(entry)).records.items.size();
-    return true;
-  });
+  const std::vector<Identity>& names = patient.whole().empty() ? doctor.whole() : patient.whole();
+  AuditPageMerger merger(step, search);
+  if (names.empty()) merger.read({search.chain, std::nullopt}, is_wanted);
+  for (const Identity& one : names) merger.read({search.chain, one}, is_wanted);
+  ConsolePage<AuditEntry> page = merger.take_page();
   for (AuditEntry& entry : page.rows.items) describe_records(step, entry.patient, entry.records);
   return page;
 }

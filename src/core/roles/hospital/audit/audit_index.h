@@ -8,6 +8,8 @@
 
 namespace caduceus::roles {
 
+// Adds the present titles of the records that the log names by these numbers, also if they have moved since. A record that cannot be
+// identified counts as confidential if the patient has any such record, so that an export for a parent leaves it out.
 void describe_records(const WriteSet& step, const Identity& patient, AuditedRecords& records);
 
 [[nodiscard]] AuditEntry audit_entry(const LogEntry& entry);
@@ -15,18 +17,22 @@ void describe_records(const WriteSet& step, const Identity& patient, AuditedReco
 // Adds an entry to the index, and returns it, unless it is missing from the log.
 std::optional<AuditEntry> index_log_entry(WriteSet& step, LogChain chain, std::uint64_t number);
 
-// Applies one of a filter's names.
+// Fills former_places from the log of records that were sent to their patients, for the moves that earlier releases did not note. It is a
+// migration, which takes and returns a cursor.
+[[nodiscard]] Bytes recover_former_places(WriteSet& step, const Bytes& from);
+
+// Applies one of a filter's names. Any name of a patient's file, or its beginning, stands for all names of that file.
 class NameMatch {
  public:
   NameMatch(const WriteSet& step, Role role, const Text<0, 64>& text);
 
-  [[nodiscard]] bool matches(const Identity& who) const;
-  // Returns whose whole name the text is, if the index knows them.
-  [[nodiscard]] const std::optional<Identity>& whole() const { return whole_; }
+  [[nodiscard]] bool matches(const WriteSet& step, const Identity& who) const;
+  // Returns the names under which the index lists the person whose whole name the text is. Otherwise it returns none.
+  [[nodiscard]] const std::vector<Identity>& whole() const { return whole_; }
 
  private:
   Identity wanted_;
-  std::optional<Identity> whole_;
+  std::vector<Identity> whole_;
 };
 // Makes a name known to NameMatch and audited_doctors().
 void note_audited(WriteSet& step, const Identity& who);

@@ -7,9 +7,6 @@
 
 namespace caduceus::roles {
 
-// Has the numbers that records had under an earlier name.
-inline constexpr Table<std::pair<Identity, RecordPlace>, TransactionHash> former_places{hospital_table::former_places};
-
 // Says which earlier names this hospital knows, and whether records wait under them.
 [[nodiscard]] EarlierStanding earlier_standing_of(const WriteSet& step, const Identity& self, const Identity& patient);
 // Returns the next page. Its entries are not signed yet.

@@ -6,6 +6,7 @@
 #include "core/roles/hospital/audit/audit_index.h"
 #include "core/roles/hospital/audit/staff_log.h"
 #include "core/roles/hospital/state/console_page.h"
+#include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 
 namespace caduceus::roles {
@@ -66,26 +67,31 @@ std::vector<EpisodeKey> keys_around(const WriteSet& step, const Identity& doctor
 
 enum class EpisodeFit : Byte { none, by_time, by_patient };
 
-EpisodeFit fit_of(const EmergencyEpisode& episode, const EmergencyAct& act) {
+EpisodeFit fit_of(const WriteSet& step, const EmergencyEpisode& episode, const EmergencyAct& act) {
   const auto& acts = episode.acts.items;
   if (acts.size() == EmergencyEpisode::most_acts || act.time > episode.began() + longest_episode) return EpisodeFit::none;
   const std::vector<Identity> patients = episode.patients();
   if (!patients.empty() && !act.patients.items.empty()) {
-    return std::ranges::find_first_of(patients, act.patients.items) != patients.end() ? EpisodeFit::by_patient : EpisodeFit::none;
+    const auto is_same_file = [&](const Identity& one, const Identity& other) {
+      return one == other || present_name(step, one) == present_name(step, other);
+    };
+    return std::ranges::find_first_of(patients, act.patients.items, is_same_file) != patients.end() ? EpisodeFit::by_patient
+                                                                                                    : EpisodeFit::none;
   }
   const bool is_opened = std::ranges::any_of(acts, [](const EmergencyAct& one) { return one.kind != AuditKind::looked_up; });
   const bool continues = act.kind == AuditKind::read ? is_opened : !is_opened && act.time <= acts.back().time + emergency_life;
   return continues ? EpisodeFit::by_time : EpisodeFit::none;
 }
 
-std::vector<EmergencyEpisode> group_acts(const Identity& doctor, const Identity& hospital, std::vector<EmergencyAct> acts) {
+std::vector<EmergencyEpisode> group_acts(const WriteSet& step, const Identity& doctor, const Identity& hospital,
+                                         std::vector<EmergencyAct> acts) {
   std::ranges::sort(acts, {}, [](const EmergencyAct& one) { return std::tie(one.time, one.kind, one.htxu); });
   std::vector<EmergencyEpisode> episodes;
   for (EmergencyAct& act : acts) {
     EmergencyEpisode* best = nullptr;
     EpisodeFit least = EpisodeFit::by_time;
     for (EmergencyEpisode& one : episodes) {
-      const EpisodeFit fit = fit_of(one, act);
+      const EpisodeFit fit = fit_of(step, one, act);
       if (fit < least) continue;
       least = fit;
       best = &one;
@@ -138,7 +144,7 @@ void note_emergency_act(WriteSet& step, const Identity& doctor, const Identity& 
   }
   const auto known = std::ranges::find(acts, act.htxu, &EmergencyAct::htxu);
   known == acts.end() ? acts.push_back(act) : merge_act(*known, act);
-  for (const EmergencyEpisode& episode : group_acts(doctor, hospital, std::move(acts))) put_episode(step, episode);
+  for (const EmergencyEpisode& episode : group_acts(step, doctor, hospital, std::move(acts))) put_episode(step, episode);
   note_audited(step, doctor);
 }
 
@@ -160,7 +166,7 @@ ConsolePage<EmergencyEpisode> list_emergencies(const WriteSet& step, const ListE
   const NameMatch doctor(step, Role::doctor, filter.doctor), patient(step, Role::patient, filter.patient);
   const auto names_patient = [&](const EmergencyAct& act) {
     return filter.patient.value.empty() ||
-           std::ranges::any_of(act.patients.items, [&](const Identity& one) { return patient.matches(one); });
+           std::ranges::any_of(act.patients.items, [&](const Identity& one) { return patient.matches(step, one); });
   };
   ConsolePage<EmergencyEpisode> page;
   std::size_t rows = 0;
@@ -172,7 +178,7 @@ ConsolePage<EmergencyEpisode> list_emergencies(const WriteSet& step, const ListE
       break;
     }
     EmergencyEpisode episode = episode_at(step, key);
-    if (!doctor.matches(episode.doctor) || std::ranges::none_of(episode.acts.items, names_patient)) continue;
+    if (!doctor.matches(step, episode.doctor) || std::ranges::none_of(episode.acts.items, names_patient)) continue;
     rows += describe_episode(step, page.rows.items.emplace_back(std::move(episode)));
   }
   return page;

@@ -4,7 +4,6 @@
 
 #include "core/base/shown_text.h"
 #include "core/crypto/primitives/hash.h"
-#include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 
@@ -130,11 +129,6 @@ StaffLogList read_staff_log(const WriteSet& step, const ReadStaffLog& read) {
   return list;
 }
 
-ConsolePage<StaffEntry> search_staff_log(const WriteSet& step, const SearchStaffLog& search) {
-  if (!search.patient) return search_under_names(step, search, {});
-  return search_under_names(step, search, with_moved_names(step, present_name(step, *search.patient)));
-}
-
 Checked<Done> handle(const RequestContext& context, const StaffEvent& request) {
   log_staff_event(context.step, request);
   return Done{};
@@ -146,15 +140,8 @@ Checked<ConsolePage<StaffEntry>> handle(const RequestContext& context, const Sea
   return search_staff_log(context.step, request);
 }
 
-std::vector<Identity> with_moved_names(const WriteSet& step, const Identity& patient) {
-  std::vector<Identity> names{patient};
-  for (const EarlierName& one : earlier_names_of(step, patient)) {
-    if (one.is_moved) names.push_back(one.name);
-  }
-  return names;
-}
-
-ConsolePage<StaffEntry> search_under_names(const WriteSet& step, const SearchStaffLog& search, const std::vector<Identity>& names) {
+ConsolePage<StaffEntry> search_staff_log(const WriteSet& step, const SearchStaffLog& search) {
+  const std::vector<Identity> names = search.patient ? names_in_file(step, *search.patient) : std::vector<Identity>();
   const StaffPosition newest(~search.to.value(), 0);
   const StaffPosition first = std::max(newest, decode<StaffPosition>(search.cursor.value).value_or(newest));
   StaffRows rows;

@@ -22,12 +22,7 @@ void log_node_action(WriteSet& step, std::string_view action, const Identity& su
 // Returns the next entries of the chain. A missing one is skipped, which the reader notices by the chain.
 [[nodiscard]] StaffLogList read_staff_log(const WriteSet& step, const ReadStaffLog& read);
 
-// Returns the newest first. In a search for a patient, a view lists only that patient.
+// Returns the newest first. A search for a patient covers their whole file, and a view then lists only that patient.
 [[nodiscard]] ConsolePage<StaffEntry> search_staff_log(const WriteSet& step, const SearchStaffLog& search);
-
-[[nodiscard]] std::vector<Identity> with_moved_names(const WriteSet& step, const Identity& patient);
-
-[[nodiscard]] ConsolePage<StaffEntry> search_under_names(const WriteSet& step, const SearchStaffLog& search,
-                                                         const std::vector<Identity>& names);
 
 }  // namespace caduceus::roles

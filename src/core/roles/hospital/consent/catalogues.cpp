@@ -312,7 +312,7 @@ bool is_barred_from(const WriteSet& step, const KnownGrant& grant, const RecordP
   if (hold_of(step, *htxm).mark.is_confidential) return true;
   for (std::set<TransactionHash> seen; seen.insert(*htxm).second;) {
     const auto record = step.get(held_records, *htxm);
-    if (record && record->terms.doctor == desk() && is_catalogue_grant(grant.policy)) return true;
+    if (record && is_notice(*record) && is_catalogue_grant(grant.policy)) return true;
     if (record && record->note.value && record->note.value->replaces) htxm = record->note.value->replaces;
   }
   return has_choice(step, grant.policy.patient, taken_back_subject(grant.reader(), *htxm));

@@ -193,7 +193,7 @@ LaterRecords judge_later_records(const WriteSet& step, const Identity& patient, 
     }
     // Neither an erased record nor the hospital's own notice is ever analysed.
     const HeldRecord record = step.get(held_records, htxm).value();
-    if (!record.is_erased && record.terms.doctor != desk()) return LaterRecords::unanalysed;
+    if (!record.is_erased && !is_notice(record)) return LaterRecords::unanalysed;
     if (record.is_erased) found = LaterRecords::relevant;
   }
   return found;

@@ -7,6 +7,7 @@
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/hospital/records/search_index.h"
+#include "core/roles/hospital/state/name_changes.h"
 
 namespace caduceus::roles {
 namespace {
@@ -93,7 +94,7 @@ class ConsoleIndexer {
   // Every member answers lookups and helps to open indexes, also of patients whom it has never seen.
   [[nodiscard]] bool concerns_hospital(const AuditEntry& entry) const {
     return entry.licence->hospital == hospital_ || entry.kind == AuditKind::read ||
-           step_.has_under(records_by_place, encode(entry.patient));
+           step_.has_under(records_by_place, encode(file_name_of(step_, entry.patient)));
   }
 
   // Stops only between two blocks.

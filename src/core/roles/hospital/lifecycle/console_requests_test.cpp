@@ -3,6 +3,7 @@
 #include <numeric>
 
 #include "core/roles/hospital/lifecycle/console_indexes.h"
+#include "core/roles/hospital/lifecycle/retirement_notices.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/logged_entry.h"
@@ -40,6 +41,20 @@ struct ConsoleWorld final : Tables {
   }
   static Identity patient(const std::string& name) { return {Role::patient, {name}, 1}; }
   static Bytes32 htxu_of(std::size_t request) { return {static_cast<Byte>(request / 256), static_cast<Byte>(request)}; }
+
+  void change(const std::function<void(WriteSet&)>& how) {
+    WriteSet step(stored);
+    how(step);
+    stored.apply(step);
+  }
+  void give_new_keys(const std::string& before, const std::string& successor) {
+    change([&](WriteSet& step) { record_move(step, {patient(before), patient(successor)}, clock); });
+  }
+  std::vector<std::uint64_t> entries_found_by(const std::string& name, std::uint64_t page_size = UINT64_MAX) {
+    std::vector<std::uint64_t> numbers;
+    for (const AuditEntry& one : list(SearchLog{.filter = {.patient = {name}}, .most = page_size})) numbers.push_back(one.number);
+    return numbers;
+  }
 
   std::size_t commit(EmergencyKind kind, const std::string& doctor = "lee", bool is_ours = true) {
     clock = clock + 1000;
@@ -172,6 +187,53 @@ TEST(ConsoleLists, AWholeNameDoesNotSelectLongerOnes) {
   for (const char* const doctor : {"li", "lin"}) world.log(world.commit(EmergencyKind::read, doctor), "ann");
   EXPECT_EQ(world.list(SearchLog{{.doctor = {"li"}, .patient = {"ann"}}}).size(), 1U);
   EXPECT_EQ(world.list(SearchLog{{.doctor = {"l"}}}).size(), 2U);
+}
+
+TEST(PatientFiles, AnyNameFindsTheWholeLog) {
+  ConsoleWorld world;
+  for (const char* const name : {"first", "other", "second", "first", "second", "second"})
+    world.log(world.commit(EmergencyKind::read), name);
+  world.give_new_keys("first", "second");
+  world.give_new_keys("second", "unread");
+  const std::vector<std::uint64_t> all{6, 5, 4, 3, 1};
+  for (const char* const name : {"first", "second", "unread", "fi", "unr"}) {
+    for (const std::uint64_t page_size : {1U, 2U, 9U}) EXPECT_EQ(world.entries_found_by(name, page_size), all) << name << page_size;
+    EXPECT_EQ(world.list(ListEmergencies{{.patient = {name}}}).size(), 2U) << "they were grouped before the names were joined";
+  }
+  EXPECT_EQ(world.entries_found_by("other"), std::vector<std::uint64_t>{2});
+}
+
+TEST(PatientFiles, NewKeysDoNotBeginAnotherEmergency) {
+  ConsoleWorld world;
+  world.log(world.commit(EmergencyKind::open), "first");
+  world.give_new_keys("first", "second");
+  world.log(world.commit(EmergencyKind::open), "second");
+  EXPECT_EQ(world.emergencies(), "first 2, ");
+}
+
+TEST(PatientFiles, AnotherHospitalsNoticeJoinsNoFiles) {
+  ConsoleWorld world;
+  for (const char* const name : {"victim", "stranger"}) world.log(world.commit(EmergencyKind::read), name);
+  world.change(
+      [&](WriteSet& step) { retire_name(step, ConsoleWorld::patient("victim"), {ConsoleWorld::patient("stranger"), world.elsewhere}); });
+  EXPECT_EQ(world.entries_found_by("stranger"), std::vector<std::uint64_t>{2});
+  EXPECT_EQ(world.entries_found_by("victim"), std::vector<std::uint64_t>{1});
+}
+
+TEST(PatientFiles, APageReadsNoMoreOfATenTimesLongerHistory) {
+  const auto rows_for_a_page = [](int entries) {
+    ConsoleWorld world;
+    for (int i = 0; i < entries; ++i) {
+      world.clock = world.clock + ConsoleWorld::one_day;
+      world.log(world.commit(EmergencyKind::read), i % 2 == 0 ? "first" : "second");
+    }
+    world.give_new_keys("first", "second");
+    const SearchLog search{.filter = {.patient = {"second"}}, .most = 5};
+    world.ask(search);
+    EXPECT_EQ(world.ask(search).rows.items.size(), 5U);
+    return world.rows_read;
+  };
+  EXPECT_EQ(rows_for_a_page(20), rows_for_a_page(200));
 }
 
 TEST(ConsoleLists, AnExpiredInvitationStaysForThirtyDays) {

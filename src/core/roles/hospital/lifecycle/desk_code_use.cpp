@@ -52,6 +52,9 @@ CodePreview preview_desk_code(const WriteSet& step, const Identity& hospital, co
 
 Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const DeskCode& code, const Identity& user,
                                                 const std::optional<Hello>& hello, Time now) {
+  // Any other code would take that name and its log into another person's file.
+  const bool is_return = user != code.patient && present_name(step, user) == code.patient;
+  if (is_shut_out(step, user, now) && !is_return) return reject(Reject::name_replaced);
   if (code.used_by == user) return std::nullopt;
   if (code.used_by) return reject(Reject::token_used);
   // A new patient who has enrolled in time may finish later.

@@ -10,7 +10,8 @@ namespace caduceus::roles {
 
 // Checks that the user may spend the code, and returns the re-admission that has to be ordered with it. `hello` is that
 // of the user's key agreement. Errors: Reject::token_used, token_expired; code_other_person; representation_ended;
-// order_pending; agreement_pinned if the user needs a code for a registered patient.
+// order_pending; agreement_pinned if the user needs a code for a registered patient; name_replaced for replaced keys, unless the code is
+// for their own file, of which it makes them the present name again.
 [[nodiscard]] Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const DeskCode& code, const Identity& user,
                                                               const std::optional<Hello>& hello, Time now);
 // Marks the code as used, and gives the user the name, numbers and representative that came with it. A repeat changes

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/roles/hospital/audit/earlier_log.h"
 #include "core/roles/hospital/consent/health_links.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/consent/rights.h"
@@ -44,8 +43,6 @@ void forget_expired_readmissions(WriteSet& step, const Identity& first, Time now
     if (order.until <= now) erase_readmission(step, before);
   }
 }
-
-bool is_notice(const HeldRecord& record) { return record.terms.doctor == desk(); }
 
 // The order by which a patient who keeps her name may visit anew.
 std::optional<Readmission> order_for(const WriteSet& step, const Identity& patient) {
@@ -116,7 +113,7 @@ void move(WriteSet& step, const TransactionHash& htxm, const Identity& patient, 
       counts.bytes += held->size;
     });
   } else if (had_place) {
-    if (held->patient != patient) step.put(former_places, {held->patient, held->place}, htxm);
+    step.put(former_places, {held->patient, held->place}, htxm);
     release_record(step, *held);
   }
   const std::pair mark(held->patient, name);
@@ -150,6 +147,8 @@ void redirect_notices(WriteSet& step, std::span<const Identity> before, const Id
 Checked<void> check_readmission(const WriteSet& step, const Readmit& order) {
   if (order.patient.role != Role::patient || order.before.role != Role::patient) return reject(Reject::readmission);
   if (!active_visit_of(step, order.before)) return reject(Reject::readmission);
+  // Such a name would leave its file, and take its log along.
+  if (order.patient == order.before && file_name_of(step, order.before) != order.before) return reject(Reject::name_replaced);
   return {};
 }
 

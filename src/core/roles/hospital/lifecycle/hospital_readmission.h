@@ -21,7 +21,8 @@ namespace caduceus::roles {
 // Table 97 says by a patient's new name whose records she wants: nobody can push his own into her chart.
 inline constexpr Table<Identity, Identity> wanted_records{hospital_table::wanted_records};
 
-// Errors: Reject::readmission, if either name is no patient's, or the one of before has never been here.
+// Errors: Reject::readmission, if either name is no patient's, or the one of before has never been here; name_replaced, if a name is to
+// stay whose records have moved to another.
 [[nodiscard]] Checked<void> check_readmission(const WriteSet& step, const Readmit& order);
 // Checks an order that the patient gives herself, as who she was. A thief could give it, too: so it yields to the desk's,
 // is given once, and never for a name that was replaced itself. Errors: Reject::readmission.

@@ -2,9 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include "core/roles/hospital/audit/audit_index.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/mail/notices.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
+#include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/hospital/records/patient_file.h"
@@ -69,6 +71,19 @@ struct readmission : testing::Test, HospitalTables {
     std::vector<RecordList::Record> found = all_records_in(read());
     std::erase_if(found, [&](const RecordList::Record& one) { return one.patient != who; });
     return found;
+  }
+  // Gives the patient's records to these keys, which may have the same name.
+  void move_to(const IdentityKeys& keys) {
+    order_now(order(keys.signing.identity, self));
+    Visitor anew = visitor(keys);
+    ASSERT_TRUE(confirm(anew, must(hello(anew))));
+  }
+  // Returns what the audit log shows for a record number of the patient's first name.
+  [[nodiscard]] AuditedRecord audited(const RecordPlace& place) const {
+    AuditedRecords records;
+    records.items.push_back({place});
+    describe_records(read(), self, records);
+    return records.items.front();
   }
 
   const Identity self = patient.signing.identity;
@@ -181,6 +196,38 @@ TEST_F(readmission, gives_a_new_identity_the_records_of_the_old_one) {
   ASSERT_TRUE(keep(must(active_visit_of(read(), now_named))));
   EXPECT_EQ(records_of(now_named).size(), 4U + 2U);
   EXPECT_EQ(records_of(self).size(), 2U);
+}
+
+TEST_F(readmission, titles_outlast_every_move) {
+  deliver(2, 0);
+  const TransactionHash erased = *read().get(records_by_place, {self, {1, 2}});
+  move_to(patient);
+  EXPECT_EQ(audited({1, 1}).title.value, "title");
+  move_to(enrol({Role::patient, {"n3w"}, 1}));
+  for (const RecordPlace& place : {RecordPlace{1, 1}, RecordPlace{3, 1}}) EXPECT_EQ(audited(place).title.value, "title");
+  step([&](WriteSet& writes) { record_erasure(writes, sign_erasure(ppub, hospital.signing, erased, now, "order", rng)); });
+  EXPECT_TRUE(audited({1, 2}).is_erased);
+  EXPECT_EQ(audited({1, 2}).title.value, "");
+}
+
+TEST_F(readmission, an_unidentified_read_is_not_exported_until_the_migration_has_found_its_record) {
+  deliver(2, 0);
+  const TransactionHash plain = *read().get(records_by_place, {self, {1, 1}}), secret = *read().get(records_by_place, {self, {1, 2}});
+  step([&](WriteSet& writes) { AccessLog(writes).add(self, SentToPatient{{plain, {1, 1}}}, now); });
+  move_to(enrol({Role::patient, {"n3w"}, 1}));
+  step([&](WriteSet& writes) { writes.erase(former_places, {self, {1, 1}}); });  // as releases before 0.3.0 left it
+  EXPECT_EQ(audited({1, 1}).title.value, "");
+  step([&](WriteSet& writes) {
+    place_hold(writes, secret, writes.get(held_records, secret).value(), {.hold = {.mark = {.is_confidential = true}}});
+  });
+  for (const RecordPlace& place : {RecordPlace{1, 1}, RecordPlace{1, 2}}) EXPECT_EQ(audited(place).title.value, confidential_title);
+  step([&](WriteSet& writes) { EXPECT_TRUE(recover_former_places(writes, {}).empty()); });
+  EXPECT_EQ(audited({1, 1}).title.value, "title");
+}
+
+TEST_F(readmission, takes_no_name_out_of_its_file) {
+  move_to(enrol({Role::patient, {"n3w"}, 1}));
+  EXPECT_EQ(check_readmission(read(), order(self, self)).error(), Reject::name_replaced);
 }
 
 TEST_F(readmission, does_not_lose_a_record_that_comes_while_it_computes) {

@@ -76,6 +76,7 @@ std::vector<ListTag> record_lists_for(const WriteSet& step, const SearchRecords&
 
 void add_if_found(const WriteSet& step, const SearchRecords& search, const TransactionHash& htxm, const HeldRecord& held,
                   std::vector<FoundRecord>& rows) {
+  if (is_notice(held) && search.doctor.value.empty() && search.htxm.value.empty()) return;
   FoundRecord found{{held.patient, held.place, htxm, held.terms.doctor, held.terms.written, title_for_staff(step, htxm, held), held.size,
                      held.is_erased}};
   if (!search.finds(found.record)) return;
@@ -98,16 +99,19 @@ ConsolePage<FoundRecord> search_by_htxm(const WriteSet& step, const SearchRecord
 }
 
 void add_described(const WriteSet& step, const ListTags& tags, const Identity& patient, std::vector<FoundPatient>& rows) {
-  const auto person = indexed_person(step, patient);
+  // The logs name earlier identities, which show what the file says today.
+  auto person = indexed_person(step, file_name_of(step, patient));
+  if (!person) person = indexed_person(step, patient);
   if (!person || patient.role != Role::patient) return;
+  const Identity& holder = person->who;
   FoundPatient found{patient, person->records};
-  step.for_each_under(record_lists, tags.records_of(patient), [&](const auto& key, const TransactionHash& /*htxm*/) {
-    found.last = Time(~key.second.inverted_time);
-    return false;
+  step.for_each_under(record_lists, tags.records_of(holder), [&](const auto& key, const TransactionHash& htxm) {
+    if (!is_notice(step.get(held_records, htxm).value())) found.last = Time(~key.second.inverted_time);
+    return !found.last;
   });
-  found.name = step.get(names_of_patients, patient);
-  if (!found.last && !found.name) return;
-  found.representation = step.get(representations, patient);
+  found.name = step.get(names_of_patients, holder);
+  if (!found.name && !step.has_under(records_by_place, encode(holder))) return;
+  found.representation = step.get(representations, holder);
   found.replaced_by = step.get(replaced_patients, patient);
   step.for_each_under(patient_lists, tags.replaced_by(patient), [&](const auto& /*key*/, Identity before) {
     found.former.items.push_back(std::move(before));

@@ -125,12 +125,36 @@ TEST(register_search, pages_equal_the_filtered_list_after_changes_during_the_bui
     EXPECT_FALSE(wanted.empty());
     EXPECT_EQ(found, wanted);
   }
-  EXPECT_EQ(h.described(2).records, 8U);
-  EXPECT_EQ(h.described(38).records, 8U);
-  EXPECT_EQ(h.described(30).records, 12U);
+  for (const std::uint32_t i : {2U, 38U}) EXPECT_EQ(indexed_person(WriteSet(h.tables), SearchedHospital::patient(i)).value().records, 8U);
+  for (const std::uint32_t i : {2U, 38U, 30U}) EXPECT_EQ(h.described(i).records, 12U) << "an earlier name shows its file";
   EXPECT_EQ(h.described(30).last, SearchedHospital::record(389).terms.written);
   EXPECT_EQ(h.described(30).former.items.size(), 2U);
   EXPECT_EQ(h.all_pages(SearchPatients{.most = 5}, search_patients).size(), 42U);
+}
+
+TEST(register_search, notices_are_not_counted_and_are_listed_only_on_request) {
+  SearchedHospital h;
+  h.build();
+  h.fill(0, 1);
+  HeldRecord notice = SearchedHospital::record(9);
+  notice.terms.doctor = desk();
+  h.run([&](WriteSet& step) { hold_record(step, hash_of(notice.terms), notice); });
+  EXPECT_EQ(h.described(0).records, 1U);
+  EXPECT_EQ(h.described(0).last, SearchedHospital::record(0).terms.written);
+  const auto found = [&](SearchRecords search) {
+    search.most = 1;
+    return h.all_pages(search, search_records).size();
+  };
+  EXPECT_EQ(found({}), 1U);
+  EXPECT_EQ(found({.patient = {"a1000"}}), 1U);
+  EXPECT_EQ(found({.patient = {"a1000"}, .doctor = {"desk"}}), 1U);
+  EXPECT_EQ(found({.htxm = {to_hex(hash_of(notice.terms))}}), 1U);
+
+  // Release 0.4.0 counted the notice.
+  const Identity patient = notice.patient;
+  h.run([&](WriteSet& step) { step.put_bytes(indexed_people, bare_key(to_string(patient)), encode_secret(IndexedPerson{patient, 2})); });
+  h.run([&](WriteSet& step) { EXPECT_TRUE(uncount_notices(step, {}).empty()); });
+  EXPECT_EQ(h.described(0).records, 1U);
 }
 
 TEST(register_search, finds_names_as_they_are_typed_and_forgets_them) {

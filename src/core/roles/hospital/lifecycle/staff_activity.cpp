@@ -43,8 +43,9 @@ std::vector<StaffActivity> open_order_rows(const WriteSet& step, const Identity&
 
 StaffActivities staff_activity_of(const WriteSet& step, const Identity& patient, const AskStaffActivity& ask) {
   SearchStaffLog search{.cursor = {from_hex(ask.cursor.value).value_or(Bytes())}};
+  search.patient = patient;
   if (ask.only_changes) search.kind = StaffKind::change;
-  const ConsolePage<StaffEntry> page = search_under_names(step, search, with_moved_names(step, patient));
+  const ConsolePage<StaffEntry> page = search_staff_log(step, search);
   StaffActivities found{.next = {to_hex(page.next.value)}};
   if (ask.cursor.value.empty()) found.rows.items = open_order_rows(step, patient, ask.in_chinese ? Language::chinese : Language::english);
   for (const StaffEntry& entry : page.rows.items) {

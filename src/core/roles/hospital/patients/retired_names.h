@@ -36,9 +36,6 @@ inline constexpr Table<std::uint64_t, NameMove> name_moves{hospital_table::name_
 // Says whether a final block of MED names a keyslot under this account.
 using HasKeyslot = std::function<bool(const Identity& account)>;
 
-// By successor and earlier name. A row counts only while that name still leads there.
-inline constexpr Table<std::pair<Identity, Identity>, Byte> predecessors{hospital_table::predecessors};
-
 void append_move(WriteSet& step, const NameMove& move, Time now);
 
 // The hospital counts people, so a linked name counts only until it is moved.

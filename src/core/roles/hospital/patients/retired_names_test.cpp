@@ -5,6 +5,7 @@
 #include "core/roles/hospital/emergency/ended_access.h"
 #include "core/roles/hospital/emergency/hospital_emergency.h"
 #include "core/roles/hospital/emergency/lookup.h"
+#include "core/roles/hospital/lifecycle/desk_code_use.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/lifecycle/retirement_notices.h"
 #include "core/roles/hospital/lifecycle/senders.h"
@@ -119,6 +120,20 @@ TEST_F(RetiredNamesTest, TheFrontDeskRetiresAThiefWhoWasFirst) {
   hear(home, {{thief, fresh}, old});
   EXPECT_FALSE(is_served(thief));
   EXPECT_TRUE(log_for(fresh).standing.has_waiting_file);
+}
+
+TEST_F(RetiredNamesTest, ACodeForTheirOwnFileUndoesAThiefsMoveAndReplacedKeysUseNoOtherCode) {
+  deliver(1);
+  move_by(own(thief, old));
+  const auto use_code_for = [&](const Identity& registered) {
+    const DeskCode code{SecretKey(rng.bytes<32>()), fresh, registered, {"passport shown"}, now + 1000};
+    return check_desk_code(read(), code, old, patient_side.hello(), now);
+  };
+  for (const Identity& one : {fresh, named("stranger")}) EXPECT_EQ(use_code_for(one).error(), Reject::name_replaced);
+  move_by(must(use_code_for(thief)).value());
+  EXPECT_TRUE(is_served(old));
+  EXPECT_FALSE(is_served(thief));
+  EXPECT_EQ(names_in_file(read(), thief), (std::vector{old, thief}));
 }
 
 TEST_F(RetiredNamesTest, NoChainOfNoticesReachesAnotherPatient) {

@@ -193,7 +193,7 @@ std::optional<HeldRecord> next_to_hand_over(const WriteSet& step, const std::opt
   std::optional<HeldRecord> next;
   for (const auto& table : {held_records, inherited_records}) {
     step.for_each_from(table, {}, after.value_or(TransactionHash{}), [&](const TransactionHash& htxm, HeldRecord record) {
-      if (htxm == after || record.is_erased || record.terms.doctor == desk()) return true;
+      if (htxm == after || record.is_erased || is_notice(record)) return true;
       if (!next || htxm < hash_of(next->terms)) next = std::move(record);
       return false;
     });

@@ -63,6 +63,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt);
 
 // A record has a doctor. The desk's notices have this name there, which no hospital hires.
 [[nodiscard]] Identity desk();
+[[nodiscard]] inline bool is_notice(const HeldRecord& record) { return record.terms.doctor == desk(); }
 
 // Returns the factors of so many records from the patient's batch `first` on. No batch has more than most_records_in_batch.
 [[nodiscard]] std::vector<Secret<Scalar>> new_factors(const InitialFactors& initial, std::uint32_t first, std::size_t records);

@@ -95,7 +95,7 @@ FileRecord file_record_of(const WriteSet& step, const TransactionHash& htxm) {
           held.size,
           held.is_erased,
           is_hidden(step, htxm),
-          held.terms.doctor == desk(),
+          is_notice(held),
           step.get(imported_records, htxm).has_value(),
           step.get(record_digests, htxm),
           note.replaces,

@@ -75,6 +75,7 @@ bool is_refolded(const PatientName& name) {
   return clinical::folded_text(name.known_as.value) != clinical::frozen_search_text(name.known_as.value);
 }
 
+bool is_counted(const HeldRecord& record) { return !record.is_erased && !is_notice(record); }
 Bytes person_key(const Identity& who) { return bare_key(to_string(who)); }
 RecordPosition position_of(const HeldRecord& record) { return {~record.terms.written.value(), record.patient, record.place}; }
 
@@ -88,8 +89,8 @@ class SearchIndexWriter {
     for (const ListTag& list : lists_of(*tags_, record)) step_.put(record_lists, {list, position_of(record)}, htxm);
     if (!indexed_person(step_, record.terms.doctor)) keep({record.terms.doctor});
     IndexedPerson patient = known(record.patient);
-    if (!record.is_erased) ++patient.records;
-    if (record.terms.written > patient.newest) {
+    if (is_counted(record)) ++patient.records;
+    if (!is_notice(record) && record.terms.written > patient.newest) {
       step_.erase(patients_by_newest, {~patient.newest.value(), patient.who});
       patient.newest = record.terms.written;
     }
@@ -100,7 +101,7 @@ class SearchIndexWriter {
     if (!tags_ || !has(record)) return;
     for (const ListTag& list : lists_of(*tags_, record)) step_.erase(record_lists, {list, position_of(record)});
     IndexedPerson patient = known(record.patient);
-    if (!record.is_erased) --patient.records;
+    if (is_counted(record)) --patient.records;
     keep(patient);
   }
 
@@ -252,6 +253,19 @@ void set_successor(WriteSet& step, const Identity& before, const Identity& succe
   queue_excerpt(step, before);
   queue_excerpt(step, successor);
   SearchIndexWriter(step).add_replaced(before, successor);
+}
+
+Bytes uncount_notices(WriteSet& step, const Bytes& from) {
+  const auto tags = ListTags::of(step);
+  if (!tags) return {};
+  ConsoleCursor next;
+  for (const auto& [key, htxm] : read_page(step, record_lists, encode(tags->records_of(desk())), {from}, next)) {
+    if (step.get(held_records, htxm).value().is_erased) continue;
+    IndexedPerson patient = indexed_person(step, key.second.patient).value();
+    --patient.records;
+    step.put_bytes(indexed_people, person_key(patient.who), encode_secret(patient));
+  }
+  return next.value;
 }
 
 bool build_search_index(WriteSet& step, Rng& rng) {

@@ -23,7 +23,7 @@ struct RecordPosition {
 // A patient or an author.
 struct IndexedPerson {
   Identity who;
-  std::uint64_t records = 0;  // of a patient, that are not erased
+  std::uint64_t records = 0;  // of a patient, without the erased ones and the front desk's notices
   Time newest{};  // of all records that the patient has ever had
 
   static auto fields(auto& self, auto visit) { return visit(self.who, self.records, self.newest); }
@@ -72,6 +72,9 @@ void release_record(WriteSet& step, const HeldRecord& record);
 // Sets or removes a patient's name in the register.
 void set_registered_name(WriteSet& step, const Identity& patient, const std::optional<PatientName>& name);
 void set_successor(WriteSet& step, const Identity& before, const Identity& successor);
+
+// Takes the notices that earlier releases counted out of IndexedPerson::records. It is a migration, which takes and returns a cursor.
+[[nodiscard]] Bytes uncount_notices(WriteSet& step, const Bytes& from);
 
 // Indexes a bounded number of older rows, and says whether the index is complete.
 bool build_search_index(WriteSet& step, Rng& rng);

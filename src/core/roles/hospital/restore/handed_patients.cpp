@@ -124,7 +124,7 @@ std::vector<HeldRecord> records_to_transfer(const WriteSet& step, const Identity
   for (const TransactionHash& htxm : hashes) {
     auto record = step.get(held_records, htxm);
     if (!record) record = step.get(inherited_records, htxm);
-    if (!record || record->terms.doctor == desk()) continue;
+    if (!record || is_notice(*record)) continue;
     if (!record->is_erased || (record->note.value && record->note.value->replaces)) records.push_back(*std::move(record));
   }
   return records;

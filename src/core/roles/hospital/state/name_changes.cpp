@@ -56,6 +56,17 @@ Identity present_name(const WriteSet& step, Identity patient) {
   return patient;
 }
 
+std::vector<Identity> names_in_file(const WriteSet& step, const Identity& patient) {
+  std::vector<Identity> names{present_name(step, patient)};
+  for (std::size_t i = 0; i < names.size(); ++i) {  // NOLINT(modernize-loop-convert): it grows
+    std::vector<Identity> earlier;
+    step.for_each_under(predecessors, encode(names[i]), [&](const auto& key, Byte /*unused*/) { earlier.push_back(key.second); });
+    std::erase_if(earlier, [&](const Identity& one) { return step.get(replaced_patients, one) != names[i]; });
+    std::ranges::move(earlier, std::back_inserter(names));
+  }
+  return names;
+}
+
 Identity file_name_of(const WriteSet& step, Identity patient) {
   while (auto next = step.get(replaced_patients, patient)) {
     if (const auto order = step.get(readmissions, patient); order && order->patient != patient) break;

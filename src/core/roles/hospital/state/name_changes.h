@@ -1,5 +1,6 @@
 // Keeps which patients have got new keys, and with them a new identity, which the code calls a name. A re-admission is the order that
 // gives the records of an old name to a new one (docs/protocol.md §4, "Re-admission"). lifecycle/hospital_readmission.h carries it out.
+// A patient's file is their present name with all names that this hospital has moved to it. Only this module resolves a name to its file.
 #pragma once
 
 #include "core/roles/hospital/state/patient_rows.h"
@@ -27,8 +28,15 @@ void erase_readmission(WriteSet& step, const Identity& before);
 // whoever has their keys would read it.
 inline constexpr Table<Identity, Identity> replaced_patients{hospital_table::replaced_patients};
 
+// By successor and earlier name. A row counts only while that name still leads there.
+inline constexpr Table<std::pair<Identity, Identity>, Byte> predecessors{hospital_table::predecessors};
+// Has the numbers that records had before they were moved. A name never gets the same number twice.
+inline constexpr Table<std::pair<Identity, RecordPlace>, TransactionHash> former_places{hospital_table::former_places};
+
 // Returns the name by which a patient goes here now.
 [[nodiscard]] Identity present_name(const WriteSet& step, Identity patient);
+// Takes any name of a file, and returns all of them, the present one first. Another hospital's notice of a retirement joins no files.
+[[nodiscard]] std::vector<Identity> names_in_file(const WriteSet& step, const Identity& patient);
 // Lists the other names whose records the orders in force give to this patient.
 [[nodiscard]] std::vector<Identity> others_before(const WriteSet& step, const Identity& patient, Time now);
 
