@@ -6,6 +6,7 @@ foreach(release 799fa5b 4e68490 3e897c2 cdfc479 ${last})
   caduceus_check(compat.${release}.opens SLICE compat COMMAND ${here}/opens.sh ${release} ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
   set_tests_properties(compat.${release}.opens PROPERTIES RESOURCE_LOCK archived_ports)  # All archives name the same ports.
   caduceus_check(compat.${release}.upgrade SLICE compat COMMAND ${NODE} ${here}/upgrade_test.mjs ${CMAKE_BINARY_DIR} ${release})
+  caduceus_check(compat.${release}.new_keys SLICE compat COMMAND ${NODE} ${here}/new_keys_test.mjs ${CMAKE_BINARY_DIR} ${release})
 endforeach()
 foreach(release 4e68490 3e897c2 cdfc479 ${last})
   caduceus_check(compat.${release}.wallet SLICE compat COMMAND ${NODE} ${here}/wallet_test.mjs ${CMAKE_BINARY_DIR} ${release})

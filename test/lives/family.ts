@@ -111,8 +111,8 @@ export class Family {
   readonly excerptReads: { doctor: Doctor; person: Person; hospital: string }[] = [];
   /** How many emergencies with a hospital down were compared, and how many of their facts that hospital stores. */
   readonly compared = { emergencies: 0, facts: 0 };
-  /** The records that each doctor's program has loaded, other than their own, with the step of the first loading. */
-  readonly reads = new Map<Doctor, Map<MedicalRecord, number>>();
+  /** The records that each doctor's program has loaded, other than their own. */
+  readonly reads = new Map<Doctor, Set<MedicalRecord>>();
   private readonly belongings = new Map<Person, Belongings>();
   private fileCount = 0;
 

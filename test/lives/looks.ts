@@ -107,10 +107,10 @@ export class Looks {
   }
 
   private noteReads(doctor: Doctor, rows: FetchedRow[]) {
-    const reads = this.family.reads.get(doctor) ?? new Map();
+    const reads = this.family.reads.get(doctor) ?? new Set();
     this.family.reads.set(doctor, reads);
     for (const [record, { htxm }] of this.family.filed)
-      if (record.author !== doctor && !reads.has(record) && rows.some((row) => row.htxm === htxm)) reads.set(record, this.family.step);
+      if (record.author !== doctor && rows.some((row) => row.htxm === htxm)) reads.add(record);
   }
 
   /** A doctor who has read a record is told why its author has withdrawn it. */
@@ -197,7 +197,7 @@ export class Looks {
   }
 
   private readsOf(person: Person) {
-    const all = [...this.family.reads].flatMap(([doctor, records]) => [...records].map(([record, readAt]) => ({ doctor, record, readAt })));
+    const all = [...this.family.reads].flatMap(([doctor, records]) => [...records].map((record) => ({ doctor, record })));
     return all.filter(({ record }) => record.fact.person === person);
   }
 
@@ -329,8 +329,8 @@ export class Looks {
     const patient = patients.find((row) => family.of(person).identities.includes(row.patient))?.patient;
     const { entries } = patient ? await officer.do('hospital log', { patient }) : { entries: [] };
     const command = family.commands.at(-1);
-    for (const { doctor, record, readAt } of reads) {
-      const about = { reader: doctor, person, record, readAt, command };
+    for (const { doctor, record } of reads) {
+      const about = { reader: doctor, person, record, command };
       const account = family.accountOf(doctor);
       const hasTitle = !record.erasure && !record.isConfidential && !truth.isHeld(record.fact);
       const lists = (rows: typeof entries) =>

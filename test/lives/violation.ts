@@ -40,8 +40,6 @@ export interface Violation {
   record?: MedicalRecord;
   /** The marker word that has leaked. */
   word?: string;
-  /** The step at which the reader first loaded the record. */
-  readAt?: number;
   emergency?: Emergency;
   consent?: Consent;
 }
