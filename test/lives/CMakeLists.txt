@@ -16,7 +16,9 @@ caduceus_check(lives.outages SLICE lives SEEDED COMMAND ${lives} --outages --see
 caduceus_check(lives.outages.full SLICE full SEEDED COMMAND ${lives} --outages --seed @SEED@ --lives 60)
 caduceus_check(lives.secrets SLICE lives SEEDED COMMAND ${lives} --secrets --seed @SEED@ --lives 6)
 caduceus_check(lives.secrets.full SLICE full SEEDED COMMAND ${lives} --secrets --seed @SEED@ --lives 60)
+caduceus_check(lives.twins SLICE lives SEEDED COMMAND ${lives} --twins --seed @SEED@ --lives 6 --shrink-minutes 0)
+caduceus_check(lives.twins.full SLICE full SEEDED COMMAND ${lives} --twins --seed @SEED@ --lives 60 --shrink-minutes 0)
 caduceus_check(lives.seeds SLICE lives SEEDED COMMAND ${lives} --seed @SEED@ --lives 6)
 caduceus_check(lives.seeds.full SLICE full SEEDED COMMAND ${lives} --seed @SEED@ --lives 30)
 set_tests_properties(lives.known_faults lives.regressions lives.outages lives.outages.full lives.secrets lives.secrets.full
-  lives.seeds lives.seeds.full ${heavy})
+  lives.twins lives.twins.full lives.seeds lives.seeds.full ${heavy})

@@ -6,6 +6,7 @@ import { Network, type Programs } from './network.ts';
 import { outageWeights, weightsWhileClosed } from './outages.ts';
 import { changeOf, scheduleOf, scheduleWithOutages, scheduleWithSecrets } from './schedule.ts';
 import { type Step, textOf } from './steps.ts';
+import { Twins, twinSchedule, twinStride, twinWeights } from './twins.ts';
 
 export interface Setting extends Programs {
   faults: KnownFault[];
@@ -14,7 +15,7 @@ export interface Setting extends Programs {
 }
 
 /** Plays a life's events up to the next change of the network, which has this place in the schedule. */
-type Player = (life: Life, period: number) => Promise<void>;
+type Player = (life: Life, period: number, batch: Life[]) => Promise<void>;
 
 async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
   const net = new Network(setting);
@@ -30,7 +31,7 @@ async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
     await net.found();
     await Promise.all(lives.map(({ family }) => family.hireDoctors()));
     for (let period = 0; ; ++period) {
-      await Promise.all(living().map((life) => play(life, period)));
+      await Promise.all(living().map((life) => play(life, period, lives)));
       const next = schedules[0]?.[period];
       if (!next || living().length === 0) return lives;
       const stepOf = (life: Life) => schedules[life.family.index]?.[period] as Step;
@@ -46,11 +47,12 @@ async function playBatch(setting: Setting, schedules: Step[][], play: Player) {
   }
 }
 
-/** The kinds of lives, each with its usual number of events. The last two end with each hospital down in turn. */
+/** The kinds of lives, each with its usual number of events. Those of outages and secrets end with each hospital down in turn. */
 export const themes = {
   mixed: { length: 60, scheduleOf, weights: {} },
   outages: { length: 36, scheduleOf: scheduleWithOutages, weights: outageWeights },
   secrets: { length: 44, scheduleOf: scheduleWithSecrets, weights: secretWeights },
+  twins: { length: 44, scheduleOf: twinSchedule, weights: twinWeights },
 };
 
 /** What decides the lives of a seed. */
@@ -60,11 +62,25 @@ export interface Plan {
   theme: keyof typeof themes;
 }
 
+/** The first life of each pair plays for both. */
+function playTwins(setting: Setting, seed: number, count: number, { length, weights }: Plan) {
+  const schedule = twinSchedule(seed, length);
+  return playBatch(setting, Array(count).fill(schedule), async (life, period, batch) => {
+    const { index } = life.family;
+    if (index % 2 === 1) return;
+    const twins = new Twins(life, batch[index + 1] as Life, `${seed}.${index}`);
+    const end = schedule[period]?.id ?? (length + 1) * twinStride;
+    for (let id = (schedule[period - 1]?.id ?? 0) + twinStride; id < end && !twins.isOver; id += twinStride) await twins.play(id, weights);
+    if (period === schedule.length) await twins.compareAll();
+  });
+}
+
 /** Plays the random lives that a seed names. */
 export function playSeed(setting: Setting, seed: number, count: number, { length, weights, theme }: Plan) {
   const schedule = themes[theme].scheduleOf(seed, length);
   const closing = schedule.find(({ event }) => event === 'closeApps')?.id ?? Infinity;
   const weightsAt = (id: number) => ({ ...themes[theme].weights, ...weights, ...(id > closing && weightsWhileClosed) });
+  if (theme === 'twins') return playTwins(setting, seed, count, { length, weights: weightsAt(0), theme });
   return playBatch(setting, Array(count).fill(schedule), async (life, period) => {
     const end = schedule[period]?.id ?? length + 1;
     for (let id = (schedule[period - 1]?.id ?? 0) + 1; id < end && !life.isOver; ++id) {

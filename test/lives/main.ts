@@ -26,6 +26,7 @@ Plays the lives of families on real hospitals, and compares what everybody sees 
                       each hospital down in turn has to show the same allergies, medicines and directives as with all four running
   --secrets           weights the lives towards secrets, their repeats and all ways of sharing (${themes.secrets.length} events), and ends them as --outages
                       does. From ${livesForAllExits} lives on, the run fails if one of those ways never had a secret to keep
+  --twins             plays each life twice (${themes.twins.length} events), once with new keys at random points, and compares all screens. LIVES counts both
   --resume FILE       keeps the progress in this file, and goes on from there when the same command runs again
   --shrink-minutes N  how long to shorten the first failing life (10); with 0 it is printed whole
   --replay STEPS      plays these steps, as a failure prints them, and shows their commands
@@ -231,6 +232,7 @@ async function main() {
     regressions: flag,
     outages: flag,
     secrets: flag,
+    twins: flag,
     keep: flag,
     list: flag,
     help: flag,
@@ -258,14 +260,15 @@ async function main() {
   if (values.regressions) return playRegressions(setting);
 
   const [count, firstSeed] = [countOf('LIVES', values.lives ?? '12'), countOf('--seed', values.seed ?? '1', 0)];
-  if (values.outages && values.secrets) throw new UsageError('--outages and --secrets exclude each other. Give one of them.');
-  const theme = values.outages ? 'outages' : values.secrets ? 'secrets' : 'mixed';
-  const hasOutages = theme !== 'mixed';
+  const [theme = 'mixed', other] = (['outages', 'secrets', 'twins'] as const).filter((one) => values[one]);
+  if (other) throw new UsageError(`--${theme} and --${other} exclude each other. Give one of them.`);
+  if (theme === 'twins' && count % 2 === 1) throw new UsageError('With --twins, LIVES counts both twins. Give an even number.');
+  const hasOutages = theme === 'outages' || theme === 'secrets';
   const length = countOf('--events', values.events ?? `${themes[theme].length}`, hasOutages ? 10 : 1);
   const plan: Plan = { length, weights: weightsOf(values.weight ?? []), theme };
   const minutes = numberOf('--shrink-minutes', values['shrink-minutes'] ?? '10');
   const again = [...(values.program ? [` --program ${values.program}`] : []), ...unlisted.map((id) => ` --unlist ${id}`)].join('');
-  const run = `--events ${length}${hasOutages ? ` --${theme}` : ''}${(values.weight ?? []).map((weight) => ` --weight ${weight}`).join('')}${again}`;
+  const run = `--events ${length}${theme === 'mixed' ? '' : ` --${theme}`}${(values.weight ?? []).map((weight) => ` --weight ${weight}`).join('')}${again}`;
   const progress = readProgress(values.resume, `--seed ${firstSeed} ${run}`);
   while (progress.lives < count) {
     const [seed, began] = [firstSeed + Math.ceil(progress.lives / Network.mostLives), performance.now()];
@@ -299,6 +302,12 @@ async function main() {
     }
   }
   printSummary(progress, setting);
+  if (theme === 'twins') {
+    const counts = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'].map(
+      (route) => `${route} ${progress.events[route] ?? 0}`,
+    );
+    console.log(`Changes of keys: ${counts.join(', ')}`);
+  }
   const untried = theme === 'secrets' && count >= livesForAllExits ? exits.filter((exit) => !progress.reached?.[exit]) : [];
   if (untried.length > 0) {
     console.log(`FAILED: these lives show nothing about ${untried.join(', ')}. Play more or longer ones.`);
