@@ -91,6 +91,18 @@ bool take_retirement(WriteSet& step, const Identity& sender, const CheckedNotice
   return true;
 }
 
+bool may_state_representation(const WriteSet& step, const Identity& self, const Identity& signer, const Identity& patient,
+                              const AdmitterOf& admitter_of) {
+  const auto may_retire_name = [&](const Identity& one) {
+    const auto account = step.get(med_accounts, one);
+    const auto link = visit_of(step, one);
+    return may_retire(signer, account ? admitter_of(*account) : std::nullopt, link ? std::optional(link->card) : std::nullopt);
+  };
+  if (signer == self || may_retire_name(patient)) return true;
+  return std::ranges::any_of(earlier_names_of(step, patient),
+                             [&](const EarlierName& one) { return one.is_moved && may_retire_name(one.name); });
+}
+
 bool retire_name(WriteSet& step, const Identity& patient, Retirement retirement) {
   const auto known = step.get(retirements, patient);
   const bool is_repeat = known && known->successor == retirement.successor;

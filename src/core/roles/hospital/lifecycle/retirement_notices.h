@@ -28,6 +28,11 @@ void take_return(WriteSet& step, const Identity& sender, const NameMove& move, c
 // Returns whether the notice retires a name anew. Ignores what the sender has no right to say. REQUIRES: the sender is a member.
 bool take_retirement(WriteSet& step, const Identity& sender, const CheckedNotice& checked, const AdmitterOf& admitter_of, Time now);
 
+// Says whether this hospital takes over what `signer` states about a patient's representative. That holds for its own statements, and
+// for those of a hospital that may retire one of the names in the patient's file.
+[[nodiscard]] bool may_state_representation(const WriteSet& step, const Identity& self, const Identity& signer, const Identity& patient,
+                                            const AdmitterOf& admitter_of);
+
 // Returns whether that is news. It does not repeat what the front desk has overruled.
 bool retire_name(WriteSet& step, const Identity& patient, Retirement retirement);
 

@@ -85,6 +85,23 @@ TEST_F(RetiredNamesTest, OnlyTheAdmittingHospitalRetiresAName) {
   EXPECT_FALSE(is_served(old));
 }
 
+TEST_F(RetiredNamesTest, OnlyAnAdmittingHospitalIsBelievedAboutARepresentative) {
+  const auto is_believed = [&](const Identity& signer, const Identity& who) {
+    return may_state_representation(read(), other, signer, who, admitter_of);
+  };
+  step([&](WriteSet& writes) { writes.put(med_accounts, old, old); });
+  EXPECT_TRUE(is_believed(home, old));
+  EXPECT_TRUE(is_believed(other, old)) << "a restore may have lost the hospital's own statement";
+  EXPECT_FALSE(is_believed(here, old)) << "SUP's word counts before the card's";
+  retire();
+  EXPECT_FALSE(is_believed(home, fresh)) << "a notice joins no files";
+  move_by({fresh, old, {"passport"}});
+  EXPECT_TRUE(is_believed(home, fresh));
+  admitters.clear();
+  EXPECT_FALSE(is_believed(home, fresh));
+  EXPECT_TRUE(is_believed(here, fresh)) << "the card names it as the mailbox host";
+}
+
 TEST_F(RetiredNamesTest, ANoticeEndsKeysAndGrantsAndMovesNothing) {
   deliver(1);
   retire();

@@ -98,6 +98,7 @@
   X(236, handed_change, cache, per_device)                                                    \
   X(176, held_entries, cache, per_device)                                                     \
   X(177, held_statement, cache, per_device)                                                   \
+  X(179, hospital_statements, cache, per_device)                                              \
   X(224, held_hospital_names, cache, per_device)                                              \
   X(225, held_doctor_names, cache, per_device)                                                \
   X(226, doctor_name_salt, cache, per_device)                                                 \
