@@ -8,7 +8,9 @@
 #include "core/roles/hospital/consent/protocol_3_readers.h"
 #include "core/roles/hospital/lifecycle/desk_code_use.h"
 #include "core/roles/hospital/patients/representatives.h"
+#include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/restore/endings_journal.h"
+#include "core/roles/hospital/state/name_changes.h"
 #include "test/hospital_tables.h"
 
 namespace caduceus::roles {
@@ -35,7 +37,18 @@ struct FrontDeskRulesTest : testing::Test, HospitalTables {
   bool is_passed_on(bool is_desks_order, Time at) {
     const Identity successor = somebody();
     pass_entry_on(view, linked, successor, is_desks_order, at);
-    return view.get(representations, successor).has_value();
+    return view.get(representations, successor).value().appointment().has_value();
+  }
+  // Moves a name whose representation is `held` as release 0.4.0 did, and returns the new name after the migration.
+  Identity migrate(const Representation& held, const std::optional<Representation>& own, bool is_own_order = false) {
+    const Identity before = somebody();
+    Identity successor = somebody();
+    view.put(representations, before, held);
+    if (own) view.put(representations, successor, *own);
+    view.put(replaced_patients, before, successor);
+    append_move(view, {before, successor, is_own_order}, now + one_week);
+    EXPECT_TRUE(withdraw_ended_representations(view, {}).empty());
+    return successor;
   }
 
   WriteSet view{tables};
@@ -116,6 +129,54 @@ TEST_F(FrontDeskRulesTest, NewKeysLeaveARepresentationBehindOnlyAtTheDesk) {
   EXPECT_TRUE(is_passed_on(false, end) && !is_passed_on(true, now));
   decide(carer);
   EXPECT_TRUE(is_passed_on(false, end) && !is_passed_on(true, end));
+}
+
+TEST_F(FrontDeskRulesTest, AnEndedRepresentationStaysEndedInBothOrdersOfTheFrontDesks) {
+  const Identity elsewhere{Role::hospital, {"elsewhere"}, 1};
+  const Representation acting = decide(mother);
+  decide({}, now + 1000);
+  for (const bool is_other_first : {false, true}) {
+    const Identity own = somebody();
+    WriteSet other(tables);  // It has never heard of the end.
+    other.put(representations, linked, acting);
+    if (is_other_first) {
+      pass_entry_on(other, linked, own, true, now + 2000);
+      adopt_representation(view, here, {elsewhere, own, other.get(representations, own).value()});
+    }
+    pass_entry_on(view, linked, own, true, now + 3000);
+    adopt_representation(view, here, {elsewhere, own, acting});
+    adopt_representation(other, elsewhere, {here, own, view.get(representations, own).value()});
+    if (!is_other_first) pass_entry_on(other, linked, own, true, now + 4000);
+    for (const WriteSet* const one : {&view, &other}) {
+      EXPECT_FALSE(one->get(representations, own).value().appointment());
+      EXPECT_FALSE(has_representation_ended(*one, own, mother.until.value()));
+    }
+  }
+}
+
+TEST_F(FrontDeskRulesTest, ANewRepresentativeIsNotWithdrawn) {
+  const Identity elsewhere{Role::hospital, {"elsewhere"}, 1}, named_here = somebody(), named_elsewhere = somebody();
+  decide(mother);
+  decide({}, now + 1000);
+  appoint(view, here, named_here, carer, now + 2000);
+  for (const Identity& one : {named_here, named_elsewhere}) pass_entry_on(view, linked, one, true, now + 3000);
+  adopt_representation(view, here, {elsewhere, named_elsewhere, {elsewhere, now + 2000, {{{now + 2000, carer.who}}}}});
+  for (const Identity& one : {named_here, named_elsewhere})
+    EXPECT_EQ(view.get(representations, one).value().appointment().value().who, carer.who);
+}
+
+TEST_F(FrontDeskRulesTest, TheMigrationWithdrawsOnlyWhatAFrontDeskLeftBehind) {
+  const Representation acting = decide(mother), ended = decide({}, now + 1000), next = decide(carer, now + 2000);
+  const auto is_withdrawn = [&](const Identity& one) {
+    const auto held = view.get(representations, one);
+    return held && !held->appointment();
+  };
+  EXPECT_TRUE(is_withdrawn(migrate(ended, {})));
+  EXPECT_TRUE(is_withdrawn(migrate(ended, acting))) << "another hospital had brought the parent back";
+  EXPECT_FALSE(is_withdrawn(migrate(ended, {}, true))) << "a parent can give that order";
+  EXPECT_FALSE(is_withdrawn(migrate(ended, ended)));
+  EXPECT_FALSE(is_withdrawn(migrate(ended, next)));
+  EXPECT_FALSE(is_withdrawn(migrate(acting, acting)));
 }
 
 TEST_F(FrontDeskRulesTest, NobodyIsShutOutWhoHadNoRepresentative) {

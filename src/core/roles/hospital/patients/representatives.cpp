@@ -1,6 +1,9 @@
 #include "core/roles/hospital/patients/representatives.h"
 
 #include "core/roles/hospital/patients/desk_codes.h"
+#include "core/roles/hospital/patients/retired_names.h"
+#include "core/roles/hospital/records/key_holders.h"
+#include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/endings.h"
 #include "core/roles/hospital/state/name_changes.h"
 
@@ -14,6 +17,10 @@ Representation next_decision(const WriteSet& step, const Identity& hospital, con
   next.decided = std::max(now, next.decided + 1);
   return next;
 }
+
+// The withdrawal wins against every statement that the end has overruled, and loses against every later appointment, even one that this
+// hospital has yet to hear of.
+Representation withdrawal_after(const Representation& ended) { return {ended.recorded_by, ended.decided + 1}; }
 
 }  // namespace
 
@@ -65,8 +72,27 @@ void adopt_representation(WriteSet& step, const Identity& hospital, const Signed
 
 void pass_representation_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now) {
   const auto held = step.get(representations, before), own = step.get(representations, successor);
-  if (!held || (held->has_ended(now) && is_desks_order)) return;
-  if (!own || own->decided < held->decided || held->has_ended(now)) step.put(representations, successor, *held);
+  if (!held) return;
+  const bool has_ended = held->has_ended(now);
+  const Representation passed = has_ended && is_desks_order ? withdrawal_after(*held) : *held;
+  if (!own || own->decided < passed.decided || passed.has_ended(now)) step.put(representations, successor, passed);
+}
+
+Bytes withdraw_ended_representations(WriteSet& step, const Bytes& from) {
+  constexpr std::size_t moves_at_once = 1024;
+  ConsoleCursor next;
+  for (const auto& [number, move] : read_page(step, name_moves, {}, {from}, next, moves_at_once)) {
+    const Time moved(number);
+    const auto held = step.get(representations, move.before);
+    if (move.is_own || !held || !held->has_ended(moved)) continue;
+    const Identity holder = file_name_of(step, move.before);
+    const auto own = step.get(representations, holder);
+    // The same decision was passed on while it was in force. The oldest moves do not say who ordered them, so keys that a family may
+    // have are left as they are.
+    const bool is_left_behind = own ? own->decided < held->decided : key_holder_of(step, holder, moved) < KeyHolder::family;
+    if (is_left_behind) step.put(representations, holder, withdrawal_after(*held));
+  }
+  return next.value;
 }
 
 }  // namespace caduceus::roles

@@ -19,10 +19,12 @@ void end_representation(WriteSet& step, const Identity& hospital, const Identity
                                                          Time now);
 
 // Takes another hospital's later decision, unless this hospital's front desk has ended the representation.
-// REQUIRES: the statement was verified.
+// REQUIRES: the statement was verified, and is a closed hospital's or passes may_state_representation().
 void adopt_representation(WriteSet& step, const Identity& hospital, const SignedRepresentation& statement);
 
-// Passes a representation on to new keys. One that has ended is left behind only by the front desk's order.
+// Passes a representation on to new keys. If it has ended, and the front desk gave the order, the new keys get a withdrawal instead.
 void pass_representation_on(WriteSet& step, const Identity& before, const Identity& successor, bool is_desks_order, Time now);
+// Writes the withdrawals that the re-admissions of earlier releases lack. It is a migration, which takes and returns a cursor.
+[[nodiscard]] Bytes withdraw_ended_representations(WriteSet& step, const Bytes& from);
 
 }  // namespace caduceus::roles

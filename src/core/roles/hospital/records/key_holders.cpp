@@ -26,10 +26,12 @@ KeyHolderRow key_holder_row(const WriteSet& step, const Identity& patient) {
 std::optional<bool> judge_wallet(const WriteSet& step, const Identity& patient, Time now) {
   const auto stated = step.get(representations, patient);
   if (stated && stated->ends_at_majority) return true;
-  if (stated && !stated->appointment()) return false;
   const auto person = step.get(names_of_patients, patient);
   if (!person || person->born.value.empty()) return std::nullopt;
-  const bool is_own = !stated && key_holder_row(step, patient).holder == KeyHolder::patient;
+  if (stated && stated->appointment()) return is_younger_than(adult_age, person, now);
+  // A withdrawal says that the keys are the patient's own, which a small child's are not.
+  const bool is_own =
+      key_holder_row(step, patient).holder == KeyHolder::patient || (stated && !is_younger_than(own_phone_age, person, stated->decided));
   return is_younger_than(is_own ? own_phone_age : adult_age, person, now);
 }
 

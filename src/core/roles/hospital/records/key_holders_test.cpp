@@ -110,6 +110,28 @@ TEST_F(KeyHoldersTest, WhoeverIsReadmittedForASmallChildDoesNotBecomeTheTeenager
   EXPECT_EQ(to_see(), Patients{patient});
 }
 
+TEST_F(KeyHoldersTest, ASmallChildsWalletStaysTheFamilysWhenARepresentationIsLeftBehind) {
+  set_born("2020-06-01");
+  appoint(step, hospital, patient, parent, now);
+  end_representation(step, hospital, patient, now + 1);
+  const auto secret = write(result("Safeguarding report", label()));
+  new_keys("passport");
+  EXPECT_FALSE(step.get(representations, patient).value().appointment());
+  EXPECT_TRUE(is_held(step, secret));
+  now = now + (9 * year);
+  EXPECT_TRUE(is_childs_wallet(step, patient, now));
+}
+
+TEST_F(KeyHoldersTest, AWithdrawalMakesOnlyAnOlderChildsKeysTheirOwn) {
+  appoint(step, hospital, patient, parent, now);
+  ASSERT_TRUE(set_representative(step, hospital, {patient, {}, true}, now));
+  EXPECT_FALSE(is_childs_wallet(step, patient, now));
+  set_born("2020-06-01");
+  EXPECT_TRUE(is_childs_wallet(step, patient, now));
+  set_born("");
+  EXPECT_EQ(fate_of_restricted(step, patient, {}, now), RestrictedFate::kept_for_birth_date);
+}
+
 TEST_F(KeyHoldersTest, AFormerCarersPatientIsListedWhileAlive) {
   set_born("1938-01-01");
   appoint(step, hospital, patient, {{{"Sam Roe"}}}, now);
