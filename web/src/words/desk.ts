@@ -232,7 +232,7 @@ export const { say, tell, table } = wordsOf({
   end_representation: ["End representation", "终止代管"],
   no_longer_acts: ["This person no longer acts for the patient", "此人不再代患者管理病历"],
   recorded_by_mistake: ["It was recorded by mistake", "登记有误"],
-  end_representation_why: ["Their access here and all consents end at once. If they may not cooperate, tell the patient's other hospitals to end it, too, and move the patient to a new phone: the old one can still read doctors' requests during an outage.", "其在本院的访问权限和全部授权立即终止。如果对方可能不配合，请通知患者的其他医院一并终止，并为患者办理换手机：否则医院系统中断期间，原手机仍可能看到医生的请求。"],
+  end_representation_why: ["Their access here and all consents end at once. If they may not cooperate, or if the patient got their account at another hospital, tell the patient's other hospitals to end it, too. Also move the patient to a new phone: the old one can still read doctors' requests during an outage.", "其在本院的访问权限和全部授权立即终止。如果对方可能不配合，或患者的账户不是在本院开通的，请通知患者的其他医院一并终止。另请为患者办理换手机：否则医院系统中断期间，原手机仍可能看到医生的请求。"],
   withdraw_why: ["Whoever has the app keeps full access, and counts as the patient.", "持有应用的人将保留全部权限，并被视为患者本人。"],
   nobody_has_access: ["Nobody can give consent now. Choose “Invite again” for the patient or a new representative.", "目前没有人能给出授权。请为患者本人或新的代理人选择“重新邀请”。"],
   representation_stays: ["That continues on the new phone. If the patient is taking over, end the representation first.", "换到新手机后代管仍然有效。如改由患者本人管理，请先终止代管。"],

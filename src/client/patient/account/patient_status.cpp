@@ -125,9 +125,9 @@ WalletCounts count(const roles::WriteSet& step) {
   }
   auto uses = pat::uses_of_grants(step);
   for (const pat::HeldGrant& grant : pat::grants_of(step, wall_clock())) {
+    if (representation_at(step, grant.policy.hospital).has_ended(wall_clock())) continue;
     if (pat::standing_of(grant, uses[grant.policy.id], wall_clock()) == pat::GrantStanding::in_force) ++counts.grants;
   }
-  if (own_representation(step).has_ended(wall_clock())) counts.grants = 0;
   counts.questions = pat::open_questions(step).size();
   counts.unsent = pat::letters_to_send(step).size();
   const pat::LoadingState loading = pat::loading_state(step);

@@ -68,7 +68,7 @@ Result<void> take_held_back(roles::WriteSet& step, const pat::GrantView& grant, 
   if (const auto* const refusal = call.answer<Refusal>(); refusal != nullptr && grant.terms) {
     // The hospital knows of an end before this device does, so its last answer is final. Release 0.3.0 also suspends
     // grants for a reported death; its withdrawal comes with a notice, after which the wallet asks again.
-    constexpr std::array ends{Reject::grant_expired, Reject::grant_revoked, Reject::representation_ended, Reject::patient_deceased};
+    constexpr std::array ends{Reject::grant_expired, Reject::grant_revoked, Reject::patient_deceased};
     const bool has_ended = std::ranges::any_of(ends, [&](Reject one) { return refusal->reason.value == name(one); });
     const auto last = step.get(pat::reported_coverage, grant.held.policy.id).value_or(pat::ReportedCoverage{});
     if (has_ended && pat::take_coverage(step, grant, last.answer)) return {};

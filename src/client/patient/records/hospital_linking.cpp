@@ -117,6 +117,8 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   if (is_unanswered) pat::note_all_records_known(pending, hospital);  // no token of this agreement exists yet
   TRY_VOID(wallet.commit(pending));
 
+  // The confirmation moves the records of earlier keys, so the hospital has to know by then whether a representative still acts.
+  if (has_statements(wallet.step())) static_cast<void>(fetch_own_entry(wallet, hospital));
   TRY(const Ack ack, agree(wallet, hospital, *confirm));
   WriteSet active = wallet.step();
   const auto done = pat::visit_acknowledged(active, hospital, ack);

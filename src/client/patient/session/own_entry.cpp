@@ -18,15 +18,46 @@ struct HeldEntry {
 
 constexpr roles::Table<Identity, HeldEntry> held_entries{roles::patient_table::held_entries};  // by hospital
 constexpr roles::Table<Byte, roles::SignedRepresentation> held_statement{roles::patient_table::held_statement};  // one, under 0
+// Has the latest statement that each hospital has signed, even if a restore has taken it from that hospital.
+constexpr roles::Table<Identity, roles::SignedRepresentation> hospital_statements{roles::patient_table::hospital_statements};
 
-Result<roles::OwnEntry> verified_entry(Wallet& wallet, const Identity& hospital) {
-  const roles::AskOwnEntry ask{wallet.step().get(held_statement, Byte{0})};
+Time decided_in(const std::optional<roles::SignedRepresentation>& statement) {
+  return statement ? statement->representation.decided : Time(0);
+}
+
+Result<roles::OwnEntry> verified_entry(Wallet& wallet, const Identity& hospital, const roles::AskOwnEntry& ask) {
   TRY(roles::OwnEntry entry, wallet.hospitals().ask(hospital, ask));
   if (!entry.statement) return entry;
   TRY(const roles::Party signer, wallet.party(hospital));
   const auto verified = roles::verify(wallet.self().ppub, signer.key, wallet.self().identity(), *entry.statement, wall_clock());
   if (!verified) return tl::unexpected(Failure::of(verified.error()));
   return entry;
+}
+
+Result<roles::OwnEntry> entry_after_statements(Wallet& wallet, const Identity& hospital) {
+  std::vector<roles::SignedRepresentation> statements;
+  wallet.step().for_each_under(hospital_statements, {},
+                               [&](const Identity& /*signer*/, roles::SignedRepresentation one) { statements.push_back(std::move(one)); });
+  TRY(roles::OwnEntry entry, verified_entry(wallet, hospital, {}));
+  for (const roles::SignedRepresentation& one : statements) {
+    if (one.representation.decided <= decided_in(entry.statement)) continue;
+    // A refusal of one hospital's statement must not keep the others from being shown.
+    if (auto later = verified_entry(wallet, hospital, {one})) entry = *std::move(later);
+  }
+  return entry;
+}
+
+void keep_statement(roles::WriteSet& step, const Identity& hospital, const Identity& mailbox_host, const roles::OwnEntry& entry) {
+  auto kept = step.get(hospital_statements, hospital);
+  if (entry.statement && decided_in(entry.statement) > decided_in(kept)) {
+    kept = entry.statement;
+    step.put(hospital_statements, hospital, *kept);
+  }
+  const Time own = own_representation(step).decided;
+  const bool is_newest_without_host = decided_in(kept) > own && !roles::patient::visit_at(step, mailbox_host);
+  if (decided_in(kept) == own || (hospital != mailbox_host && !is_newest_without_host)) return;
+  if (!kept) return step.erase(held_statement, Byte{0});
+  step.put(held_statement, Byte{0}, *kept);
 }
 
 bool is_entry_due(const roles::WriteSet& step, const Identity& hospital) {
@@ -38,11 +69,10 @@ bool is_entry_due(const roles::WriteSet& step, const Identity& hospital) {
 }  // namespace
 
 Result<void> fetch_own_entry(Wallet& wallet, const Identity& hospital) {
-  const auto entry = verified_entry(wallet, hospital);
+  TRY(const roles::Card card, wallet.card());
+  const auto entry = entry_after_statements(wallet, hospital);
   roles::WriteSet step = wallet.step();
-  if (entry && entry->statement && entry->statement->representation.decided > own_representation(step).decided) {
-    step.put(held_statement, Byte{0}, *entry->statement);
-  }
+  if (entry) keep_statement(step, hospital, card.relay, *entry);
   const auto known_as = entry ? entry->name : step.get(held_entries, hospital).value_or(HeldEntry{}).name;
   step.put(held_entries, hospital, HeldEntry{known_as, wall_clock(), own_representation(step).decided, entry.has_value()});
   TRY_VOID(wallet.commit(step));
@@ -78,6 +108,14 @@ roles::Representation own_representation(const roles::WriteSet& step) {
   const auto statement = step.get(held_statement, Byte{0});
   return statement ? statement->representation : roles::Representation{};
 }
+
+roles::Representation representation_at(const roles::WriteSet& step, const Identity& hospital) {
+  const roles::Representation own = own_representation(step);
+  const auto stated = step.get(hospital_statements, hospital);
+  return stated && !own.has_ended(wall_clock()) ? stated->representation : own;
+}
+
+bool has_statements(const roles::WriteSet& step) { return step.has_under(hospital_statements, {}); }
 
 bool ask_if_representation_ended(Wallet& wallet) {
   for (const Identity& hospital : roles::patient::visited(wallet.step())) {

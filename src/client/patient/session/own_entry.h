@@ -7,7 +7,8 @@
 
 namespace caduceus {
 
-// Shows a hospital the newest statement that the wallet holds, and takes its entry.
+// Takes a hospital's entry, after showing it each statement about a representative that is later than its own. The hospital decides
+// which of them it adopts.
 [[nodiscard]] Result<void> fetch_own_entry(Wallet& wallet, const Identity& hospital);
 // Does that at each linked hospital: every ten minutes, when the wallet has a newer statement, or now if `is_forced`.
 // `mail` is the outcome of reading the mailbox, whose host may have said that the representation has ended.
@@ -15,8 +16,12 @@ void refresh_own_entries(Wallet& wallet, bool is_forced, const Result<void>& mai
 
 // Returns the names under which hospitals know the patient, those with a birth date first.
 [[nodiscard]] std::vector<roles::PatientName> registered_names(const roles::WriteSet& step);
-// Returns the newest decision that the wallet has verified, which has no holders if nobody acts for the patient.
+// Returns the decision of the mailbox host, or the newest one if the wallet is not linked there. It has no holders if nobody acts for the
+// patient.
 [[nodiscard]] roles::Representation own_representation(const roles::WriteSet& step);
+// Returns the decision that applies to the records of one hospital: its own, unless the wallet's has ended.
+[[nodiscard]] roles::Representation representation_at(const roles::WriteSet& step, const Identity& hospital);
+[[nodiscard]] bool has_statements(const roles::WriteSet& step);
 // Says whether the representation has ended. While somebody acts for the patient, it asks the hospitals first, because MED would accept a
 // change of the emergency index from a wallet that has not heard of the end yet.
 [[nodiscard]] bool ask_if_representation_ended(Wallet& wallet);

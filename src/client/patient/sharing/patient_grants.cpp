@@ -89,14 +89,14 @@ Result<Reported<PatientGrants>> grants(Wallet& wallet, const ListInput& input) {
   TRY_VOID(wallet.commit(step));
 
   auto uses = pat::uses_of_grants(step);
-  // Every grant ends with the representation.
-  const Time now = own_representation(step).has_ended(wall_clock()) ? Time(UINT64_MAX) : wall_clock();
   std::map<Identity, std::optional<bool>> dismissals;
   Reported<PatientGrants> report;
   std::vector<std::vector<std::string>> rows;
   for (std::size_t i = 0; i < held.size(); ++i) {
     const Policy& policy = held[i].policy;
     const std::size_t used = uses[policy.id];
+    // Every grant ends with the representation.
+    const Time now = representation_at(step, policy.hospital).has_ended(wall_clock()) ? Time(UINT64_MAX) : wall_clock();
     const pat::GrantStanding standing = pat::standing_of(held[i], used, now);
     const pat::GrantView view = pat::view_of(step, held[i]);
     PatientGrantRow row{given_grant(wallet, view, numbers[i]), used, standing, held[i].revoked.has_value(), {}};
@@ -220,7 +220,7 @@ GivenGrant given_grant(const Wallet& wallet, const pat::GrantView& grant, std::s
                  policy.expires,
                  policy.uses,
                  grant_sentence(wallet, grant)};
-  row.given_by = representative_name(own_representation(wallet.step()).giver_of(policy));
+  row.given_by = representative_name(representation_at(wallet.step(), policy.hospital).giver_of(policy));
   if (grant.held.question != pat::QuestionId{}) row.question = to_hex(grant.held.question);
   for (const RecordPlace& place : grant.chosen()) row.records.push_back(to_string(place));
   row.consent = to_hex(pat::consent_id(grant.held));

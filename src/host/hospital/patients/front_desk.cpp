@@ -7,6 +7,7 @@
 #include "core/roles/hospital/patients/representatives.h"
 #include "core/roles/hospital/records/key_holders.h"
 #include "core/roles/hospital/state/name_changes.h"
+#include "host/hospital/patients/new_keys.h"
 
 namespace caduceus {
 
@@ -72,6 +73,8 @@ void RecordFrontDesk::on(const RecordCall& call, const roles::AskOwnEntry& ask) 
                 [this, call, held = *ask.held](const Checked<void>& verified) {
                   if (!verified) return context_.refuse(call, verified.error());
                   roles::WriteSet step = context_.step();
+                  if (!roles::may_state_representation(step, context_.self(), held.hospital, call.caller, admitters_on_sup(context_)))
+                    return answer_own_entry(call);
                   roles::adopt_representation(step, context_.self(), held);
                   context_.write(step, [this, call] { answer_own_entry(call); });
                 });

@@ -35,6 +35,14 @@ std::vector<roles::CheckedNotice> check_notices(RecordContext& context, const ro
 
 }  // namespace
 
+roles::AdmitterOf admitters_on_sup(RecordContext& context) {
+  return [&context](const Identity& account) -> std::optional<Identity> {
+    const auto admission = TrieDraft(context.chains().sup().state()).record<sup::AdmissionRecord>(sup::StateKey::admission(account));
+    if (!admission || admission->admitters.items.empty() || !context.is_seated(admission->admitters.items.front())) return std::nullopt;
+    return admission->admitters.items.front();
+  };
+}
+
 void RecordNewKeys::start() {
   context_.after({}, [this] { tick(); });
 }
@@ -43,7 +51,7 @@ Checked<void> RecordNewKeys::on(const RecordCall& call, const roles::AskRetireme
   members_[call.caller].offered = ask.newest;
   if (!is_current()) return reject(Reject::sup_behind);
   const roles::WriteSet step = context_.step();
-  context_.commit(call, step, roles::response_with(roles::notices_after(step, context_.self(), ask.after, admitters())));
+  context_.commit(call, step, roles::response_with(roles::notices_after(step, context_.self(), ask.after, admitters_on_sup(context_))));
   return {};
 }
 
@@ -51,7 +59,7 @@ void RecordNewKeys::tick() {
   const Identity& self = context_.self();
   const std::uint64_t newest = roles::newest_move(context_.step());
   if (newest > heard_from(self) && !reading_.contains(self))
-    read(self, roles::notices_after(context_.step(), self, heard_from(self), admitters()));
+    read(self, roles::notices_after(context_.step(), self, heard_from(self), admitters_on_sup(context_)));
   for (auto& [name, member] : members_) {
     if (!member.peer || member.is_asked || reading_.contains(name) || (member.told == newest && member.offered == 0)) continue;
     const std::uint64_t heard = heard_from(name);
@@ -98,7 +106,7 @@ void RecordNewKeys::take(const Identity& sender, std::uint64_t next, std::vector
     if (!account) return context_.after(std::chrono::seconds(10), [this, sender] { reading_.erase(sender); });
     std::optional<roles::Card>& card = one.notice.card;
     if (card && account->key_hash != patient_key_hash(one.notice.admitted, card->patient.public_point)) card.reset();
-    if (!roles::take_retirement(step, sender, one, admitters(), context_.now()) || sender == context_.self()) continue;
+    if (!roles::take_retirement(step, sender, one, admitters_on_sup(context_), context_.now()) || sender == context_.self()) continue;
     if (auto raised = roles::count_retirement(step, sender, context_.now())) alarm = std::move(raised);
   }
   if (alarm) {
@@ -108,14 +116,6 @@ void RecordNewKeys::take(const Identity& sender, std::uint64_t next, std::vector
   reading_.erase(sender);
   step.put(roles::heard_name_moves, sender, next);
   context_.write(step, [] {});
-}
-
-roles::AdmitterOf RecordNewKeys::admitters() const {
-  return [this](const Identity& account) -> std::optional<Identity> {
-    const auto admission = TrieDraft(context_.chains().sup().state()).record<sup::AdmissionRecord>(sup::StateKey::admission(account));
-    if (!admission || admission->admitters.items.empty() || !context_.is_seated(admission->admitters.items.front())) return std::nullopt;
-    return admission->admitters.items.front();
-  };
 }
 
 std::uint64_t RecordNewKeys::heard_from(const Identity& member) const {

@@ -10,6 +10,9 @@
 
 namespace caduceus {
 
+// REQUIRES: the context outlives the result.
+[[nodiscard]] roles::AdmitterOf admitters_on_sup(RecordContext& context);
+
 class RecordNewKeys {
  public:
   // REQUIRES: both outlive it.
@@ -39,7 +42,6 @@ class RecordNewKeys {
   void read(const Identity& sender, const roles::RetirementNotices& page);
   void take(const Identity& sender, std::uint64_t next, std::vector<roles::CheckedNotice> notices);
   [[nodiscard]] bool is_current() { return context_.is_sup_current() && endings_.are_applied(); }
-  [[nodiscard]] roles::AdmitterOf admitters() const;
   [[nodiscard]] std::uint64_t heard_from(const Identity& member) const;
 
   RecordContext& context_;
