@@ -55,5 +55,5 @@ function stateOf(grant: DoctorGrantRow): string {
   const time = formatTime(grant.expires);
   if (grant.state === "in_force") return grant.spends_uses ? say("in_force", { time, left: grant.uses_left }) : say("in_force_freely", { time });
   if (grant.state === "expired" || grant.state === "used_up") return say(grant.state, { time });
-  return say(grant.state);
+  return say(grant.ended_by_hospital ? "ended_by_hospital" : grant.state);
 }

@@ -64,6 +64,7 @@ export const { say, tell, table } = wordsOf({
   expired: ["It ended on {time}.", "已于 {time} 到期。"],
   used_up: ["Your copies stay until {time}. You cannot retrieve them again.", "副本保留至 {time}。调取次数已用完。"],
   revoked: ["The patient took it back.", "患者已收回授权。"],
+  ended_by_hospital: ["The hospital ended it, because the patient's account has changed.", "患者账户已变更，医院已终止该授权。"],
   loading_more: ["Loading more records: {loaded} of {total}", "正在加载更多病历：已加载 {loaded} 份，共 {total} 份"],
   fetching: ["Getting the records…", "正在获取病历…"],
 

@@ -15,11 +15,17 @@
 #include "core/roles/doctor/records/doctor_referrals.h"
 #include "core/roles/doctor/records/patient_index.h"
 #include "core/roles/doctor/records/patient_names.h"
+#include "core/roles/doctor/records/record_catalogue.h"
 
 namespace caduceus {
 namespace {
 
-std::string worth_in_words(Language language, const roles::GrantStanding& standing, const Policy& policy) {
+bool is_ended_by_hospital(const roles::WriteSet& view, const Policy& policy) {
+  const auto right = view.get(roles::agent::reader_rights, roles::agent::key_of(policy));
+  return right && right->may_resume(policy.not_before);
+}
+
+std::string worth_in_words(Language language, const roles::WriteSet& view, const roles::GrantStanding& standing, const Policy& policy) {
   const std::string end = to_text(policy.expires);
   switch (standing.state) {
     case roles::GrantState::not_yet: return say(language, "in force from {0} until {1}"_t, {to_text(policy.not_before), end});
@@ -28,7 +34,8 @@ std::string worth_in_words(Language language, const roles::GrantStanding& standi
                  {end, std::to_string(standing.uses_left), std::to_string(policy.uses)});
     case roles::GrantState::expired: return say(language, "grant\4ended {0}"_t, {end});
     case roles::GrantState::used_up: return say(language, "used up"_t);
-    case roles::GrantState::revoked: return say(language, "revoked by the patient"_t);
+    case roles::GrantState::revoked:
+      return say(language, is_ended_by_hospital(view, policy) ? "ended by the hospital"_t : "revoked by the patient"_t);
   }
   return "";
 }
@@ -62,8 +69,9 @@ struct DoctorGrantRow {
   bool spends_uses = true;
   bool seen = false;  // the doctor has looked at the chart since it came
   std::uint64_t chosen = 0;  // the records that the patient named in it
+  bool ended_by_hospital = false;  // with the patient's keys or their representation; the state is then "revoked"
   CADUCEUS_KEYS(DoctorGrantRow, grant, patient, patient_name, hospital, records, titles, purpose, expires, uses, uses_left, state, question,
-                sentence, given_by, follows, team, spends_uses, seen, chosen);
+                sentence, given_by, follows, team, spends_uses, seen, chosen, ended_by_hospital);
 };
 struct DoctorRequestRow {
   std::string question;
@@ -140,6 +148,7 @@ void add_grants(const DoctorSession& session, const roles::WriteSet& view, bool 
     report.say(row.grant.substr(0, 8) + "  " + row.sentence);
     row.given_by = known_giver(view, policy);
     if (row.given_by) report.say("    " + session.say("Given by {0}"_t, {in_words(session.language(), *row.given_by)}));
+    row.ended_by_hospital = is_ended_by_hospital(view, policy);
     row.chosen = policy.records.items.size();
     if (const auto held = view.get(roles::catalogue_grants, policy.id)) {
       row.chosen = held->terms.chosen.items.size();
@@ -260,7 +269,7 @@ std::string sentence_of(Language language, const roles::WriteSet& view, const Po
   return say(
       language, "{0} let you read records at {1}, for {2}: {3}"_t,
       {patient_in_words(view, policy.patient), policy.hospital.name.value, one_line(policy.purpose.value),
-       is_unlimited ? say(language, "in force until {0}"_t, {to_text(policy.expires)}) : worth_in_words(language, standing, policy)});
+       is_unlimited ? say(language, "in force until {0}"_t, {to_text(policy.expires)}) : worth_in_words(language, view, standing, policy)});
 }
 
 std::string sentence_of(Language language, const roles::WriteSet& view, const roles::AskedQuestion& asked) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/roles/doctor/records/patient_names.h"
+#include "core/roles/doctor/records/record_catalogue.h"
 
 namespace caduceus {
 namespace {
@@ -17,6 +18,8 @@ class DoctorGrantWords : public testing::Test {
 
   DoctorGrantWords() {
     policy.patient = granting_patient;
+    policy.doctor = {Role::doctor, {"dr-lee"}, 1};
+    policy.records.items.push_back({1, 1});
     policy.hospital = {Role::hospital, {"h2"}, 1};
     policy.purpose = {"treatment"};
     policy.expires = grant_time + 3'600'000;
@@ -52,6 +55,17 @@ TEST_F(DoctorGrantWords, say_that_a_grant_is_worth_nothing_any_more) {
   EXPECT_TRUE(sentence().ends_with(": revoked by the patient")) << sentence();
   end(roles::GrantEnd::used_up);
   EXPECT_TRUE(sentence().ends_with(": used up")) << sentence();
+}
+
+TEST_F(DoctorGrantWords, do_not_blame_the_patient_for_the_end_of_a_representation) {
+  roles::agent::Right right{roles::agent::key_of(policy)};
+  right.has_ended = true;
+  right.listing.refusal = Refusal::of(Reject::representation_ended);
+  roles::WriteSet step(tables);
+  step.put(roles::agent::reader_rights, right.key, right);
+  tables.apply(step);
+  end(roles::GrantEnd::revoked);
+  EXPECT_TRUE(sentence().ends_with(": ended by the hospital")) << sentence();
 }
 
 TEST_F(DoctorGrantWords, say_what_became_of_a_question) {

@@ -112,10 +112,11 @@ struct Right {
     return kind != RightKind::emergency && listing.contact == Contact::complete && listing.is_shown && !listing.expects_records &&
            listing.missing.items.empty();
   }
-  // Says whether it is a grant that has ended only because the patient's keys were retired, which a hospital can withdraw.
+  // Says whether it is a grant that has ended only with the patient's keys or their representation, which a hospital can withdraw.
   [[nodiscard]] bool may_resume(Time now) const {
     return kind == RightKind::grant && has_ended && now < until && listing.refusal &&
-           listing.refusal->reason.value == name(Reject::name_replaced);
+           (listing.refusal->reason.value == name(Reject::name_replaced) ||
+            listing.refusal->reason.value == name(Reject::representation_ended));
   }
   [[nodiscard]] bool is_over(Time now) const { return has_ended || until <= now; }
   [[nodiscard]] bool is_in_force(Time now) const { return !is_over(now) && (kind != RightKind::grant || from <= now); }

@@ -127,6 +127,19 @@ TEST_F(ReaderRows, AGrantResumesWhenTheRetirementOfItsPatientIsWithdrawn) {
   EXPECT_EQ(rows(), 2U);
 }
 
+TEST_F(ReaderRows, AWithdrawnEndOfARepresentationResumesTheGrant) {
+  const RightKey key = give({1}, 1);
+  const auto rows = [&] { return chart_basis(writes, self.hospital(), subject, now).records.size(); };
+  list(key, {item(1)});
+  take(key, Refusal::of(Reject::representation_ended));
+  prune(writes, now);
+  EXPECT_EQ(rows(), 0U);
+  EXPECT_EQ(overview_of(writes, now).due_seldom.items, std::vector{key});
+  list(key, {item(1)}, true);
+  EXPECT_EQ(rows(), 1U);
+  EXPECT_FALSE(writes.get(doctor_grant_histories, right(key).grant.id).value().end);
+}
+
 TEST_F(ReaderRows, a_correction_costs_no_use_and_the_old_version_never_returns) {
   const RightKey key = give_and_read({1});
   list(key, {item(1, ItemState::corrected)});
