@@ -115,9 +115,48 @@ async function aChild() {
   verified(await fetch(net, toms), 1);
 }
 
+async function anEndStaysEnded() {
+  const carer = ['--representative', 'Sam Roe', '--relationship', 'carer'];
+  const before = await start('sam', '--known-as', 'Eva Roe', '--born', '1940-01-01', ...carer);
+  await app('sam', 'visit', '--hospital', 'h2');
+  // The carer's app stays closed, so h2 does not hear of the end.
+  await desk('represent', '--patient', before, '--end');
+  const patient = await start('eva', '--patient', before, '--reason', 'passport shown');
+  const again = await net.of('h2', 'hospital', 'invite', '--role', 'patient', '--patient', before, '--reason', 'passport shown');
+  await app('eva', 'use-code', again.invitation, '--yes');
+  await app('eva', 'sync');
+  assert.equal(await representativeIn('eva'), null);
+  for (const hospital of ['h1', 'h2'])
+    await assert.rejects(net.of(hospital, 'hospital', 'represent', '--patient', patient, '--end'), /representation_none/);
+}
+
+async function anotherHospitalsMistake() {
+  const patient = await start('ana', '--known-as', 'Ana Paz', '--born', '1980-01-01');
+  await app('ana', 'visit', '--hospital', 'h2');
+  const grant = await grantOf('ana', 'h2', await writeNote(net, 'dr-chen', 'ana', 'knee'));
+  const represent = (...args) => net.of('h2', 'hospital', 'represent', '--patient', patient, ...args);
+  const areInForce = async () => {
+    await net.attemptOf('ana', 'patient', 'sync');
+    await doctor('sync');
+    const lists = [await app('ana', 'grants'), await doctor('grants')];
+    return lists.map(({ grants }) => grants.find((one) => one.grant === grant).state === 'in_force');
+  };
+  await net.of('h2', 'hospital', 'name-patient', '--patient', patient, '--known-as', 'Ana Paz', '--born', '1980-01-01');
+  await represent('--representative', 'No Body', '--relationship', 'other');
+  await represent('--end');
+  await eventually('both see the end', async () => !(await areInForce()).includes(true));
+  assert.equal(await representativeIn('ana'), null);
+  await has('ana', await writeNote(net, 'dr-lee', 'ana', 'elbow'));
+  await represent('--withdraw');
+  await eventually('the consent resumes', async () => !(await areInForce()).includes(false));
+  verified(await fetch(net, grant), 1);
+}
+
 await runAndReset(net, async () => {
   await net.up();
   await aCarer();
+  await anEndStaysEnded();
+  await anotherHospitalsMistake();
   await aChild();
   await net.down();
 });

@@ -64,6 +64,13 @@ export const fixedFaults: Record<string, string> = {
   'A parent gets restored access at a hospital that was added in the app.':
     'join who=adult; join who=child; addHospital who=child at=h3 how=app; restoreAccess who=child; visitDesk who=child at=h3',
 
+  // Representatives
+  'A parent whose representation has ended does not come back through a second hospital.': `join who=child;
+    addHospital who=child at=h2 how=desk app=closes; endRepresentation who=child; comeOfAge who=child; visitDesk who=child`,
+  'A hospital that has not admitted an adult cannot lock them out of the others.': 'join; addHospital at=h2 how=desk; mistakeCarer at=h2',
+  'A consent resumes for doctor and patient when a mistaken end of a representation is withdrawn.':
+    'join; consent to=staff-h2 follows=yes; mistakeCarer; withdrawCarer',
+
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,
