@@ -1,7 +1,7 @@
 // The one list of faults that the lives meet and that are not fixed yet. Whoever fixes a fault deletes its entry.
 // An entry recognises its fault as narrowly as it can, so that it hides no other. Its example has to go on failing (--examples).
 import type { Step } from './steps.ts';
-import { days, entryOf, type Hospital, type MedicalRecord, type Truth } from './truth.ts';
+import { entryOf, type Hospital, type MedicalRecord, type Truth } from './truth.ts';
 import type { Rule, Violation } from './violation.ts';
 
 /** A violation, with the step after which it appeared and all steps up to that one. */
@@ -120,31 +120,6 @@ export const knownFaults: KnownFault[] = [
       changed: ({ what, reader, truth }) => /is dismissed/.test(what) && typeof reader === 'object' && truth.day >= reader.licensedUntil,
     },
     example: 'join; days count=12; feed via=put kind=result label=held; release by=locum-h1',
-  },
-  {
-    id: 'representation-returns',
-    what: "A parent whose representation has ended comes back through a second hospital, and the child's own keys end at majority.",
-    patterns: { changed: (sighting) => /names The parent/.test(sighting.what) && stepsOf(sighting, 'endRepresentation').length > 0 },
-    follow: ({ person }) => Object.assign(person ?? {}, { parentActsUntil: days.untilMajority }),
-    example: `join who=child; addHospital who=child at=h2 how=desk app=closes; endRepresentation who=child; comeOfAge who=child;
-      visitDesk who=child`,
-  },
-  {
-    id: 'foreign-lockout',
-    what: 'A hospital that has not admitted an adult can lock them out of the others, by recording and ending a carer.',
-    patterns: { refused: ({ what }) => /refuses the patient after a mistake/.test(what) },
-    example: 'join; addHospital at=h2 how=desk; mistakeCarer at=h2',
-  },
-  {
-    id: 'consent-not-resumed',
-    what: "After a mistaken end of a representation is withdrawn, the doctor's program still calls the consent revoked.",
-    patterns: {
-      disagreement: (sighting) =>
-        /revoked/.test(sighting.what) && stepsOf(sighting, 'withdrawCarer').some(({ id }) => id > (sighting.consent?.id ?? Infinity)),
-    },
-    follow: ({ consent, truth }) =>
-      Object.assign(consent ?? {}, { ticked: new Set(), hospitals: new Set(), followed: new Set(), undecided: new Set(truth.facts) }),
-    example: 'join; consent to=staff-h2 follows=yes; mistakeCarer; withdrawCarer',
   },
   {
     id: 'cancelled-doctor-stays',

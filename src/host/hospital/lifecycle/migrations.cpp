@@ -6,6 +6,7 @@
 #include "core/clinical/read/original.h"
 #include "core/roles/hospital/audit/earlier_log.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
+#include "core/roles/hospital/patients/representatives.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/file_analysis.h"
 #include "core/roles/hospital/records/history.h"
@@ -57,6 +58,9 @@ constexpr TableMigrations<Time> hospital_migrations{
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::extend_older_facts(step, from); },
     queue_patient_files,  // for derivation 5
     note_moved_batches,
+    [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> {
+      return roles::withdraw_ended_representations(step, from);
+    },
 };
 
 }  // namespace

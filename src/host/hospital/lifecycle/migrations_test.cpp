@@ -87,8 +87,8 @@ TEST_F(HospitalMigrations, reach_every_row_although_the_node_is_killed_after_eac
     KilledStore run(disk, 1);
     if (migrate_hospital_store("DIR", run, key())) break;
   }
-  EXPECT_EQ(starts, 3U + 1U + 2U + 3U + 3U + 1U + 3U + 1U) << "the parts of the eight migrations";
-  EXPECT_EQ(format_of(tables).number, 8U);
+  EXPECT_EQ(starts, 3U + 1U + 2U + 3U + 3U + 1U + 3U + 1U + 3U) << "the parts of the nine migrations";
+  EXPECT_EQ(format_of(tables).number, 9U);
   EXPECT_EQ(rows_of(roles::predecessors.id), 2100U);
   EXPECT_EQ(rows_of(roles::name_moves.id), 2100U);
   EXPECT_EQ(rows_of(roles::rows_to_move.id), 20U);
