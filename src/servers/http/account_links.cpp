@@ -20,6 +20,18 @@ std::vector<std::string> linked_logins(const std::filesystem::path& doctors) {
   return all;
 }
 
+// Returns nothing if the disk does not say.
+std::optional<bool> is_recent_link(const std::filesystem::path& doctor) {
+  std::error_code error;
+  const auto since = std::filesystem::last_write_time(doctor / link_file, error);
+  if (error) return std::nullopt;
+  return std::filesystem::file_time_type::clock::now() - since < AccountLinks::longest_without_passphrase;
+}
+
+void remove_link_if_ended(const std::filesystem::path& doctor, bool is_dismissed) {
+  if (is_dismissed || !is_recent_link(doctor).value_or(true)) std::ignore = remove_account_link(doctor);
+}
+
 }  // namespace
 
 AccountLinks::AccountLinks(std::filesystem::path doctors, const SecretKey& hospital_key, const OpenIdSettings& provider)
@@ -64,9 +76,7 @@ std::optional<AccountLink> AccountLinks::in_force(const std::string& login) cons
   std::optional<AccountLink> link = read(login);
   if (!link || link->keys.value.empty()) return std::nullopt;
   const auto keystore = read_whole(doctors_ / login / "member.keystore", largest_link);
-  std::error_code error;
-  const auto since = std::filesystem::last_write_time(doctors_ / login / link_file, error);
-  const bool is_recent = !error && std::filesystem::file_time_type::clock::now() - since < longest_without_passphrase;
+  const bool is_recent = is_recent_link(doctors_ / login).value_or(false);
   return is_recent && keystore && sha256(keystore->expose()) == link->keystore ? link : std::nullopt;
 }
 
@@ -88,7 +98,7 @@ void AccountLinks::review(const std::function<bool(const std::string&)>& is_dism
   for (const std::string& login : linked_logins(doctors_)) {
     const std::scoped_lock lock(changing_);
     std::optional<AccountLink> link = read(login);
-    if (link && link->subject.value.empty()) std::ignore = remove_account_link(doctors_ / login);  // It was made for another provider.
+    if (link && link->subject.value.empty()) remove_link_if_ended(doctors_ / login, is_dismissed(login));
     if (!link || link->keys.value.empty() || (in_force(login) && !is_dismissed(login))) continue;
     link->keys = {};
     if (std::error_code gone; std::filesystem::exists(doctors_ / login / link_file, gone)) std::ignore = write(login, *link);
@@ -102,9 +112,8 @@ Result<void> remove_account_link(const std::filesystem::path& doctor) {
   return was_there ? sync_folder(doctor) : Result<void>();
 }
 
-Result<void> remove_account_links(const std::filesystem::path& doctors) {
-  for (const std::string& login : linked_logins(doctors)) TRY_VOID(remove_account_link(doctors / login));
-  return {};
+void remove_ended_account_links(const std::filesystem::path& doctors, const std::function<bool(const std::string&)>& is_dismissed) {
+  for (const std::string& login : linked_logins(doctors)) remove_link_if_ended(doctors / login, is_dismissed(login));
 }
 
 }  // namespace caduceus

@@ -44,7 +44,8 @@ class AccountLinks {
 
   // Notes that the doctor has just signed in with the passphrase.
   void prolong(const std::string& login);
-  // Destroys the keys of each link that is no longer in force, or whose doctor is dismissed.
+  // Destroys the keys of each link that is no longer in force, or whose doctor is dismissed. A link of other settings is treated as
+  // remove_ended_account_links() does, since the present settings may be mistyped.
   void review(const std::function<bool(const std::string& login)>& is_dismissed);
 
  private:
@@ -56,8 +57,9 @@ class AccountLinks {
   std::mutex changing_;
 };
 
-// Both need no key. The second is for a portal that starts without single sign-on.
+// Both need no key. The second is for a portal that runs without single sign-on: it removes the links that are too old for any settings,
+// and those of dismissed doctors.
 [[nodiscard]] Result<void> remove_account_link(const std::filesystem::path& doctor);
-[[nodiscard]] Result<void> remove_account_links(const std::filesystem::path& doctors);
+void remove_ended_account_links(const std::filesystem::path& doctors, const std::function<bool(const std::string& login)>& is_dismissed);
 
 }  // namespace caduceus

@@ -57,9 +57,17 @@ TEST_F(AccountLinksTest, OpenForNoOtherLoginHospitalIssuerOrClient) {
   EXPECT_FALSE(links.in_force("kim"));
   EXPECT_FALSE(AccountLinks(folder.path(), SecretKey(Bytes32{2}), provider).in_force("lee"));
   EXPECT_FALSE(AccountLinks(folder.path(), key, {"https://other.example", "portal", {}, {}, {}}).in_force("lee"));
-  AccountLinks other_client(folder.path(), key, {"https://idp.example", "other", {}, {}, {}});
-  EXPECT_FALSE(other_client.in_force("lee"));
-  other_client.review([](const std::string& /*login*/) { return false; });
+  EXPECT_FALSE(AccountLinks(folder.path(), key, {"https://idp.example", "other", {}, {}, {}}).in_force("lee"));
+}
+
+TEST_F(AccountLinksTest, OutlastAMistypedClientIdUntilTheyEnd) {
+  AccountLinks mistyped(folder.path(), key, {"https://idp.example", "protal", {}, {}, {}});
+  ASSERT_TRUE(link("kim", "u8"));
+  mistyped.review([](const std::string& login) { return login == "kim"; });
+  EXPECT_TRUE(links.in_force("lee"));
+  EXPECT_FALSE(fs::exists(folder.path() / "kim" / "account-link"));
+  age(std::chrono::days(91));
+  mistyped.review([](const std::string& /*login*/) { return false; });
   EXPECT_FALSE(fs::exists(file));
 }
 
@@ -90,8 +98,10 @@ TEST_F(AccountLinksTest, EndNinetyDaysAfterTheLastPassphrase) {
   EXPECT_FALSE(links.in_force("lee"));
 }
 
-TEST_F(AccountLinksTest, GoWhenTheSettingIsTurnedOff) {
-  EXPECT_TRUE(remove_account_links(folder.path()));
+TEST_F(AccountLinksTest, OutlastAStartWithoutSingleSignOnUntilTheyEnd) {
+  remove_ended_account_links(folder.path(), [](const std::string& /*login*/) { return false; });
+  EXPECT_TRUE(links.in_force("lee"));
+  remove_ended_account_links(folder.path(), [](const std::string& /*login*/) { return true; });
   EXPECT_FALSE(fs::exists(file));
 }
 

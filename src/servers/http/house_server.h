@@ -3,6 +3,7 @@
 // (page_service.h) is open here while he is signed in.
 #pragma once
 
+#include <filesystem>
 #include <optional>
 
 #include "core/base/secret.h"
@@ -93,6 +94,7 @@ struct HouseSettings {
   HttpService* fhir = nullptr;
   std::shared_ptr<const OpenIdClient> provider;  // null: there is no launch from an EHR
   std::shared_ptr<AccountLinks> links;           // null: there is no single sign-on
+  std::filesystem::path doctors;                 // has the doctors' folders, whose links end even without single sign-on
   std::vector<std::string> ehr_origins;          // may show a chart in a frame
   HttpLimits limits{2'000, 500, 100};
 };

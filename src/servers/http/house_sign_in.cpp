@@ -581,12 +581,14 @@ void HouseSignIn::look_after() {
   }
   signed_in_.remove_ended(people_);
   for (const std::string& name : signed_in_.abandoned_sessions()) close(name);
-  if (!settings_.links || !is_started_ || steady_clock::now() - links_reviewed_ < std::chrono::seconds(5)) return;
+  if (!is_started_ || steady_clock::now() - links_reviewed_ < std::chrono::seconds(5)) return;
   links_reviewed_ = steady_clock::now();
-  settings_.links->review([this](const std::string& name) {
+  const auto is_dismissed = [this](const std::string& name) {
     const std::optional<HousePerson> person = people_.find(name);
     return !person || !person->is_dismissed || person->is_dismissed();
-  });
+  };
+  if (settings_.links) return settings_.links->review(is_dismissed);
+  remove_ended_account_links(settings_.doctors, is_dismissed);
 }
 
 void HouseSignIn::close(const std::string& name) {

@@ -194,6 +194,6 @@ export async function linksEnd(net) {
   for (const words of ['method=passphrase', 'method=single-sign-on', 'link-account', 'unlink-account', 'subject=lee'])
     assert.ok(log.includes(words), words);
   await net.restartWith({});
-  assert.equal(existsSync(net.path('dr-lee', 'account-link')), false);
+  await until("the dismissed doctor's link is deleted", () => !existsSync(net.path('dr-lee', 'account-link')));
   isRefused(await new BareBrowser(net).follow('/launch'), 403, 'single sign-on is turned off');
 }

@@ -85,7 +85,8 @@ Result<void> SignOnOptions::apply(HouseSettings& settings, const std::filesystem
     settings.provider = std::make_shared<OpenIdClient>(provider, std::move(secret));
     settings.ehr_origins = ehr_origins;
   }
-  if (!has_single_sign_on) return remove_account_links(doctors);
+  settings.doctors = doctors;
+  if (!has_single_sign_on) return {};
   TRY(const MemberSecrets secrets, MemberFolder(hospital).open(passphrase));
   settings.links = std::make_shared<AccountLinks>(doctors, secrets.table_key(), provider);
   return {};
