@@ -138,6 +138,7 @@ async function anOldSnapshotIsNoticedAndSpoilsNoBackup() {
   const lost = await author('allergy', '--substance', 'Iodine');
   await backUp();
   assert.doesNotMatch(await warnings(), /older copy/);
+  mkdirSync(net.path('base', 'state-7')); // of a backup that the real node has begun
   const before = backedUp();
   await net.daemon('h2').stop();
   rmSync(net.path('h2'), { recursive: true });

@@ -2,6 +2,7 @@
 // another disk. Secrets stay sealed as they are (docs/operate/backup.md).
 #include <cerrno>
 #include <optional>
+#include <utility>
 
 #include "app/hospital/backup/backup_blobs.h"
 #include "app/hospital/backup/backup_journal.h"
@@ -22,6 +23,7 @@
 #include "core/base/shown_text.h"
 #include "host/hospital/chain_note.h"
 #include "host/runtime/epoch_files.h"
+#include "host/runtime/sealed_tables.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "host/store/large_file.h"
@@ -163,7 +165,12 @@ class Backup {
   Result<void> attempt() {
     troubles_.clear();
     left_out_.clear();
-    TRY_VOID(make_folder(out_));
+    is_checked_ = false;
+    // A recent copy of the node passes the check against the manifest, so only the lock keeps it from a running backup's files.
+    if (!lock_) {
+      TRY(FileDescriptor lock, lock_folder(out_, {}));
+      lock_.emplace(std::move(lock));
+    }
     if (fs::exists(out_ / "manifest")) {
       TRY(before_, load_manifest(out_, member_));
     }
@@ -172,7 +179,6 @@ class Backup {
     manifest_.checked = is_full_ ? now : before_.checked;
     open_sources();
     tables_ = is_full_ ? decltype(tables_)() : before_.files;
-    remove_all_but(before_);
     // A record that is erased while its blob is being copied makes the copy of its key one too many: then it is begun
     // again.
     const Checkpoint checkpoint(folder_);
@@ -180,7 +186,7 @@ class Backup {
     for (int tries = 0; is_whole && !*is_whole && tries < most_attempts; ++tries) is_whole = copy();
     if (is_whole.value_or(false)) is_whole = copy_chains().map([] { return true; });
     if (is_whole && *is_whole) return finish();
-    remove_all_but(before_);
+    if (is_checked_) remove_all_but(before_);
     if (!is_whole) return tl::unexpected(is_whole.error());
     return failure("records were erased during each of {0} attempts: try again"_t, {std::to_string(most_attempts)});
   }
@@ -235,6 +241,7 @@ class Backup {
           "{0} has data that this node lacks: the node runs on an older copy of its directory. Restore from that backup, or move it elsewhere and back up again"_t,
           {out_.string()});
     }
+    if (!std::exchange(is_checked_, true)) remove_all_but(before_);
     TRY(manifest_.blobs.position, newest_blob_change(*base_));
     TRY_VOID(copy_small_files());
     TRY_VOID(copy_file(folder_.checkpoint() / "newest_batch", manifest_.state + "/records/newest_batch"));
@@ -397,6 +404,7 @@ class Backup {
 
   // Finishes the pruning that an earlier backup has left. The backup goes on without it.
   void prune_to_earlier() {
+    if (!is_checked_) return;
     if (!journal_ || before_.state.empty() || BackupDisks(directory_).main_after(out_, config_.journal_directory()) != main_) return;
     base_.reset();
     const Checkpoint scratch(folder_);
@@ -440,6 +448,8 @@ class Backup {
   RecordsClient node_;
   BackupManifest before_;
   BackupManifest manifest_;
+  std::optional<FileDescriptor> lock_;  // of the destination
+  bool is_checked_ = false;  // The attempt has shown that the node is no older copy. Nothing is deleted before that.
   bool is_full_ = false;
   std::map<std::string, Bytes32> tables_;  // the hashes of files that need no copy
   HospitalConfig config_;

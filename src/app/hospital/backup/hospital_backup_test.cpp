@@ -8,6 +8,7 @@
 #include "app/hospital/backup/backup_manifest.h"
 #include "app/hospital/serve/node_journal.h"
 #include "client/hospital/status/journal_note.h"
+#include "host/runtime/sealed_tables.h"
 #include "host/store/durable_file.h"
 #include "test/one_hospital.h"
 #include "test/temporary_folder.h"
@@ -159,6 +160,20 @@ TEST_F(hospital_backup, that_fails_leaves_nothing_behind) {
   fs::create_directory(path("h1/checkpoint"));
   serve("h1");
   EXPECT_FALSE(fs::exists(path("h1/checkpoint"))) << "a backup that was killed left it";
+}
+
+TEST_F(hospital_backup, deletes_nothing_while_another_one_writes_or_before_the_node_is_checked) {
+  ASSERT_EQ(back_up(path("backup")).status, 0);
+  fs::create_directory(path("backup/state-7"));
+  {
+    const auto other = lock_folder(path("backup"), {});
+    ASSERT_TRUE(other);
+    expect_failure(back_up(path("backup")), "is in use by another caduceus");
+  }
+  EXPECT_EQ(states(), 2U);
+  node_.reset();
+  EXPECT_NE(back_up(path("backup")).status, 0);
+  EXPECT_EQ(states(), 2U);
 }
 
 TEST_F(hospital_backup, shares_table_files_with_the_last_one_but_no_erased_key) {
