@@ -2,7 +2,7 @@
 // leaves a request and a fingerprint that a visitor can use, and Ctrl-C ends all of it.
 //   node try_test.mjs BUILD
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -16,13 +16,19 @@ const path = (...names) => join(dir, ...names);
 
 // In a session of its own and without a terminal, so a prompt for a PIN would fail.
 const args = ['try', '--dir', dir, '--port', String(portsOfMyOwn()), '--lang', 'en', '--json'];
-const program = spawn(resolve(process.argv[2], 'caduceus'), args, { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+const caduceus = resolve(process.argv[2], 'caduceus');
 const output = { stdout: '', stderr: '' };
-for (const stream of Object.keys(output)) {
-  program[stream].setEncoding('utf8').on('data', (text) => {
-    output[stream] += text;
-  });
+function startDemo() {
+  const started = spawn(caduceus, args, { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+  for (const stream of Object.keys(output)) {
+    output[stream] = '';
+    started[stream].setEncoding('utf8').on('data', (text) => {
+      output[stream] += text;
+    });
+  }
+  return started;
 }
+let program = startDemo();
 const hasEnded = () => program.exitCode !== null || program.signalCode !== null;
 // A Ctrl-C that ends this test does not reach the other session.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => program.kill('SIGINT'));
@@ -178,6 +184,15 @@ async function checkStory(patient) {
   assert.doesNotMatch(output.stdout + output.stderr, /\bPIN\b/);
 }
 
+async function restoreAccess(patient) {
+  const run = (folder, ...words) =>
+    execFileSync(caduceus, [...words, '--dir', path(folder), '--passphrase-file', path('passphrase'), '--json'], { stdio: 'pipe' });
+  const invitation = path('new-phone.invitation');
+  const { identity } = await patient('status', { offline: true });
+  run('h1', 'hospital', 'invite', '--role', 'patient', '--patient', identity, '--reason', 'passport shown', '--out', invitation);
+  run('new-phone', 'patient', 'start', invitation);
+}
+
 async function endsAtCtrlC() {
   assert.notDeepEqual(processesInFolder(), []);
   process.kill(-program.pid, 'SIGINT'); // a terminal signals the whole process group
@@ -212,8 +227,12 @@ try {
   console.log('ok      the admin console has a backup to show, and no warning');
   await checkOwnIdentifiers({ dir, build: resolve(process.argv[2]) }, portsOfMyOwn());
   console.log("ok      an EHR names a patient by its own identifier at a doctor's agent");
+  await restoreAccess(patient);
   await endsAtCtrlC();
   console.log('ok      Ctrl-C ends it and leaves no process');
+  program = startDemo();
+  await untilLinks();
+  console.log('ok      the kept demo starts after its patient has got new keys');
 } catch (error) {
   console.error(`${output.stderr}FAILED: ${error.stack}`);
   process.exitCode = 1;

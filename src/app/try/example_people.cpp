@@ -192,14 +192,25 @@ Result<void> ExamplePeople::bind_record_number(const std::string& patient) {
   return {};
 }
 
+// The phone becomes a second device, by the recovery code: web/src/wallet/demo_entrance.ts. If a visitor has replaced or ended the
+// patient's keys in an earlier run, the link opens the app with what the visitor's browser has kept.
+Result<std::string> ExamplePeople::phone_link(const std::string& identity) {
+  const std::string app = network_.gateway() + "/wallet/";
+  if (const auto synced = as_patient("sync", json::object()); !synced) {
+    const auto says = [&](Reject reason) { return synced.error().message.find(name(reason)) != std::string::npos; };
+    if (says(Reject::name_replaced) || says(Reject::representation_ended)) return app;
+    return tl::unexpected(synced.error());
+  }
+  TRY(const json recovery, as_patient("recovery", json::object()));
+  const json phone{{"identity", identity}, {"code", recovery.at("qr")}};
+  return app + "#demo=" + to_hex(as_bytes(phone.dump()));
+}
+
 Result<std::unique_ptr<DemoSession>> ExamplePeople::open_demo() {
   TRY(const json status, as_patient("status", {{"offline", true}}));
   const auto identity = status.at("identity").get<std::string>();
   TRY_VOID(network_.once("record-number", [&] { return bind_record_number(identity); }));
-  TRY_VOID(as_patient("sync", json::object()));
-  // The phone becomes a second device, by the recovery code: web/src/wallet/demo_entrance.ts.
-  TRY(const json recovery, as_patient("recovery", json::object()));
-  const json phone{{"identity", identity}, {"code", recovery.at("qr")}};
+  TRY(std::string phone, phone_link(identity));
   TRY(std::string token, network_.fhir_token());
   const json& person = find(all_->at("patients"), heroine);
   DemoFacts facts{.patient_name = person.at("known_as").get<std::string>(),
@@ -207,7 +218,7 @@ Result<std::unique_ptr<DemoSession>> ExamplePeople::open_demo() {
                   .patient_number = record_number,
                   .doctor_name = name_of(emergency_doctor),
                   .hospital_name = name_of("h1"),
-                  .phone = network_.gateway() + "/wallet/#demo=" + to_hex(as_bytes(phone.dump())),
+                  .phone = std::move(phone),
                   .chains = network_.gateway() + "/chain",
                   .fhir = network_.fhir(),
                   .fhir_token = std::move(token),

@@ -42,6 +42,7 @@ class ExamplePeople {
   [[nodiscard]] Result<void> ask_for_consent();
   [[nodiscard]] Result<void> bind_record_number(const std::string& patient);
   [[nodiscard]] Result<void> prepare_for_emergencies();
+  [[nodiscard]] Result<std::string> phone_link(const std::string& identity);
   // Run an operation of the patient, and of the doctor, whose web apps are open.
   [[nodiscard]] Result<nlohmann::json> as_patient(const std::string& operation, const nlohmann::json& input);
   [[nodiscard]] Result<nlohmann::json> as_doctor(const std::string& operation, const nlohmann::json& input);
