@@ -6,6 +6,7 @@
 #include "core/clinical/read/original.h"
 #include "core/roles/hospital/audit/audit_index.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
+#include "core/roles/hospital/patients/representatives.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/file_analysis.h"
 #include "core/roles/hospital/records/history.h"
@@ -61,6 +62,9 @@ constexpr TableMigrations<Time> hospital_migrations{
     note_moved_batches,
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::recover_former_places(step, from); },
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::uncount_notices(step, from); },
+    [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> {
+      return roles::withdraw_ended_representations(step, from);
+    },
 };
 
 }  // namespace
