@@ -30,7 +30,7 @@
   X(AskNotified,          Notified,                       any_doctor,                    nothing,               15, none, 56) \
   X(ExchangeRows,         ReplicaPage,                    any_patient,                   nothing,               15, none, 54) \
   /* members */ \
-  X(AskNetwork,           NetworkFiles,                   anybody | former_representative, due_orders,            15, none, 31) \
+  X(AskNetwork,           NetworkFiles,                   anybody | former_representative | lapsed_doctor, due_orders,            15, none, 31) \
   X(KeepToken,            Time,                           administrator,                 nothing,               15, issuer, 0) \
   X(AskNonces,            threshold::NonceCommitment,     seated_hospital,               nothing,               15, issuer, 1) \
   X(AskKeyPart,           threshold::KeyPart,             any_hospital,                  nothing,               15, issuer, 2) \
@@ -38,21 +38,21 @@
   X(SettingVote,          sup::Committed,                 administrator,                 nothing,               15, issuer, 4) \
   X(SuccessionVote,       sup::Committed,                 administrator,                 nothing,               15, issuer, 5) \
   X(UpdateDirectory,      Done,                           administrator,                 nothing,               15, none, 51) \
-  X(AskDirectories,       Directories,                    any_hospital | any_user,       nothing,               15, none, 52) \
+  X(AskDirectories,       Directories,                    any_hospital | any_user | lapsed_doctor, nothing,               15, none, 52) \
   X(AskNames,             DirectoryExcerpts,              administrator | any_user,      nothing,               15, front_desk, 5) \
   X(SetPrivacyNotice,     Done,                           administrator,                 nothing,               15, front_desk, 6) \
   X(AskPrivacyNotice,     PrivacyNotice,                  administrator | any_user,      nothing,               15, front_desk, 7) \
-  X(EndpointsQuestion,    EndpointList,                   any_hospital | any_user,       nothing,               15, endpoints, 0) \
+  X(EndpointsQuestion,    EndpointList,                   any_hospital | any_user | lapsed_doctor, nothing,               15, endpoints, 0) \
   /* records */ \
   X(Upload,               Uploaded,                       any_hospital | any_doctor | linked_patient, disk_space | journal,  15, none, 5) \
-  X(Deliver,              Delivered,                      any_doctor,                    journal,               60, none, 6) \
+  X(Deliver,              Delivered,                      any_doctor | shows_licence,    journal,               60, none, 6) \
   X(OfferLicence,         Done,                           administrator,                 nothing,               15, none, 46) \
-  X(AskRenewals,          Renewals,                       any_doctor,                    nothing,               15, none, 47) \
+  X(AskRenewals,          Renewals,                       any_doctor | lapsed_doctor,    nothing,               15, none, 47) \
   X(SignAgain,            Done,                           any_doctor,                    nothing,               15, none, 48) \
   X(EraseRecord,          ErasureReceipt,                 administrator,                 restore,               15, none, 17) \
   X(SearchRecords,        ConsolePage<FoundRecord>,       administrator,                 search_index,          15, console, 8) \
   X(AskOwn,               StreamedAnswer,                 linked_patient,                nothing,               15, none, 8) \
-  X(AskPart,              Part,                           any_patient | any_doctor,      nothing,               15, none, 9) \
+  X(AskPart,              Part,                           any_patient | any_doctor | shows_licence, nothing,               15, none, 9) \
   X(SetExclusion,         Done,                           linked_patient,                nothing,               15, none, 39) \
   X(AskHistory,           History,                        linked_patient,                nothing,               15, none, 40) \
   X(AskOwnOrder,          OwnOrder,                       linked_patient,                nothing,               15, consent, 7) \
@@ -141,18 +141,18 @@
   X(AskDisputes,          DisputeList,                    administrator,                 nothing,               15, none, 19) \
   X(AnswerDispute,        Done,                           administrator,                 nothing,               60, none, 20) \
   /* consent */ \
-  X(AskRecords,           WholeOrStreamed,                any_doctor,                    nothing,               15, none, 7) \
-  X(AskCatalogue,         CatalogueReply,                 any_doctor,                    nothing,               60, none, 65) \
-  X(AskAuthored,          WholeOrStreamed,                any_doctor,                    named_outage,          15, none, 66) \
+  X(AskRecords,           WholeOrStreamed,                any_doctor | shows_licence,    nothing,               15, none, 7) \
+  X(AskCatalogue,         CatalogueReply,                 any_doctor | shows_licence,    nothing,               60, none, 65) \
+  X(AskAuthored,          WholeOrStreamed,                any_doctor | shows_licence,    named_outage,          15, none, 66) \
   X(RevokeGrant,          Done,                           linked_patient | former_representative, nothing,               15, none, 12) \
   X(AskHeldBack,          HeldBack,                       linked_patient,                nothing,               15, consent, 0) \
   X(SetHiddenNames,       Done,                           linked_patient,                disk_space,            15, consent, 24) \
   X(KeepTeamGrant,        PolicyHashes,                   linked_patient,                nothing,               15, consent, 2) \
-  X(AskTeamGrants,        TeamGrants,                     any_doctor,                    nothing,               15, consent, 3) \
-  X(AskTeamPatients,      TeamPatients,                   any_doctor,                    nothing,               15, consent, 4) \
+  X(AskTeamGrants,        TeamGrants,                     any_doctor | shows_licence,    nothing,               15, consent, 3) \
+  X(AskTeamPatients,      TeamPatients,                   any_doctor | shows_licence,    nothing,               15, consent, 4) \
   X(SearchByNumber,       NumberSearchResult,             own_doctor,                    nothing,               15, consent, 34) \
   X(SetStopKey,           Done,                           linked_patient,                nothing,               15, consent, 25) \
-  X(AskMarks,             ReadMarks,                      any_doctor,                    nothing,               15, consent, 5) \
+  X(AskMarks,             ReadMarks,                      any_doctor | shows_licence,    nothing,               15, consent, 5) \
   X(AskStatuses,          SignedStatuses,                 any_doctor,                    nothing,               15, none, 37) \
   X(AskEnded,             EndedRights,                    any_doctor,                    nothing,               15, none, 45) \
   X(PutLink,              Done,                           linked_patient,                disk_space,            15, links, 0) \
@@ -160,22 +160,22 @@
   X(OpenLink,             LinkVerdict,                    administrator,                 restore | named_outage, 15, links, 2) \
   X(FetchLink,            LinkFile,                       administrator,                 restore,               15, links, 3) \
   /* emergency */ \
-  X(BeginBacking,         Backing,                        own_doctor,                    nothing,               15, none, 10) \
-  X(CompleteBacking,      sup::Committed,                 any_doctor,                    nothing,               60, none, 11) \
+  X(BeginBacking,         Backing,                        own_doctor | shows_licence,    nothing,               15, none, 10) \
+  X(CompleteBacking,      sup::Committed,                 any_doctor | shows_licence,    nothing,               60, none, 11) \
   X(SetPinKey,            Done,                           own_doctor,                    nothing,               15, none, 23) \
   X(ResetPinKey,          Done,                           administrator,                 nothing,               15, none, 27) \
   X(StoreKeyslot,         Done,                           linked_patient,                nothing,               15, none, 13) \
   X(RetireTokens,         Done,                           linked_patient,                nothing,               15, none, 24) \
   X(KeepSlot,             Done,                           any_patient | retiring_keys, nothing, 15, vault, 0) \
-  X(AskSlot,              RawBytes,                       any_doctor | any_patient | retiring_keys, nothing, 15, vault, 1) \
-  X(BringSlot,            Done,                           any_doctor,                    nothing,               15, vault, 3) \
-  X(BeginComparison,      threshold::Blinding,            any_doctor,                    nothing,               15, vault, 4) \
-  X(FinishComparison,     DoneOrOpeningPart,              any_doctor,                    nothing,               15, vault, 5) \
+  X(AskSlot,              RawBytes,                       any_doctor | any_patient | retiring_keys | shows_licence, nothing, 15, vault, 1) \
+  X(BringSlot,            Done,                           any_doctor | shows_licence,    nothing,               15, vault, 3) \
+  X(BeginComparison,      threshold::Blinding,            any_doctor | shows_licence,    nothing,               15, vault, 4) \
+  X(FinishComparison,     DoneOrOpeningPart,              any_doctor | shows_licence,    nothing,               15, vault, 5) \
   X(SetChoices,           Done,                           any_patient | former_representative | retiring_keys, nothing, 15, vault, 6) \
   X(SetBars,              Bars,                           any_patient | retiring_keys,   nothing,               15, consent, 18) \
-  X(LookUp,               Candidates,                     any_doctor,                    nothing,               15, vault, 7) \
+  X(LookUp,               Candidates,                     any_doctor | shows_licence,    nothing,               15, vault, 7) \
   X(AskExcerptChanges,    ExcerptChanges,                 any_hospital,                  nothing,               15, consent, 14) \
-  X(AskExcerpt,           ExcerptReply,                   any_doctor,                    nothing,               15, consent, 15) \
+  X(AskExcerpt,           ExcerptReply,                   any_doctor | shows_licence,    nothing,               15, consent, 15) \
   X(AskExcerptReads,      ExcerptReads,                   any_patient | retiring_keys,   nothing,               15, consent, 16) \
   X(AskExcerptStatus,     ExcerptStatus,                  administrator,                 nothing,               15, consent, 21) \
   X(KeepCalls,            Done,                           any_patient | retiring_keys, nothing, 15, vault, 8) \
@@ -214,8 +214,8 @@ namespace sender {
 constexpr unsigned administrator = 1U << 0U;  // The hospital itself, with its node's own key: its console, staff portal and public gateway.
 constexpr unsigned other_hospital = 1U << 1U;  // Any other hospital.
 constexpr unsigned seated_hospital = 1U << 2U;  // A hospital that votes on SUP, including this one.
-constexpr unsigned any_doctor = 1U << 3U;  // A doctor of any hospital. The request itself shows a licence where one is needed.
-constexpr unsigned own_doctor = 1U << 4U;  // A doctor whom this hospital employs, and has not dismissed.
+constexpr unsigned any_doctor = 1U << 3U;  // A doctor of any hospital, who is licensed and not dismissed.
+constexpr unsigned own_doctor = 1U << 4U;  // Such a doctor whom this hospital employs.
 constexpr unsigned any_patient = 1U << 5U;  // A patient, whether or not linked to this hospital.
 constexpr unsigned linked_patient = 1U << 6U;  // A patient who is linked to this hospital.
 constexpr unsigned miner = 1U << 7U;  // A miner of MED.
@@ -224,6 +224,9 @@ constexpr unsigned former_representative = 1U << 8U;  // Keys of somebody who no
 constexpr unsigned replaced_keys = 1U << 9U;  // Keys that were replaced or retired.
 constexpr unsigned retiring_keys = 1U << 10U;  // Keys that were retired by their own order, which has yet to be given at this hospital.
 constexpr unsigned unproven_key = 1U << 11U;  // The request proves the caller's key itself, so the gate checks only the kind of caller.
+// The employer's directory and SUP give a doctor's standing. These two relax that.
+constexpr unsigned lapsed_doctor = 1U << 12U;  // Also a doctor who is dismissed, or whose licence has expired. A renewal needs the request.
+constexpr unsigned shows_licence = 1U << 13U;  // A licence in the request, or in one that it continues, counts in place of the directory.
 
 constexpr unsigned any_hospital = administrator | other_hospital;  // This hospital or any other.
 constexpr unsigned any_user = any_doctor | any_patient | former_representative;  // Any doctor, patient or former representative.
