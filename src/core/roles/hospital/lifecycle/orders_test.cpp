@@ -250,12 +250,29 @@ TEST_F(OrdersTest, APendingCodeDoesNotOutlastItsOrder) {
   EXPECT_FALSE(check_desk_code(view, view.get(desk_codes, locator).value(), pending.newcomer, {}, now));
 }
 
+TEST_F(OrdersTest, ACancelledInvitationLeavesNobody) {
+  InvitePatient child = first(infant, "K");
+  child.appointment = parent;
+  const InvitePatient tom = first(toms_name), repeated = again(tom.patient), returning = again(ann), journalled = first(toms_name);
+  for (const InvitePatient& one : {child, tom, repeated, returning, journalled}) place(colin, one);
+  for (const InvitePatient& one : {child, tom, returning}) EXPECT_TRUE(cancel_invitation(view, context, {colin, one.newcomer}));
+  EXPECT_FALSE(is_in_register(view, child.patient));
+  EXPECT_TRUE(view.get(representations, child.patient)) << "a parent who has enrolled must not pass for the child";
+  EXPECT_EQ(view.get(names_of_patients, ann), anns_name);
+  EXPECT_EQ(view.get(names_of_patients, tom.patient), toms_name) << "the newer code still works";
+  EXPECT_TRUE(cancel_invitation(view, context, {colin, repeated.newcomer}));
+  EXPECT_FALSE(is_in_register(view, tom.patient));
+  apply_cancellation(view, {journalled.newcomer, now});
+  EXPECT_FALSE(is_in_register(view, journalled.patient));
+}
+
 TEST_F(OrdersTest, AColleaguesInvitationKeepsItsNumber) {
   const InvitePatient own = first(infant, "K"), tom = first(toms_name, "T");
   EXPECT_FALSE(waits(own) || waits(again(own.patient)) || waits(UnbindNumber{own.patient}));
   EXPECT_EQ(place(mei, tom), 0U);
   EXPECT_TRUE(cancel_invitation(view, context, {colin, tom.newcomer}));
   EXPECT_EQ(usable(tom), reject(Reject::token_expired));
+  EXPECT_EQ(view.get(names_of_patients, tom.patient), toms_name) << "feeds check the number against it";
   EXPECT_TRUE(waits(first(toms_name, "T")));
   EXPECT_TRUE(waits(again(tom.patient)));
   EXPECT_TRUE(waits(UnbindNumber{tom.patient}));

@@ -99,4 +99,9 @@ bool was_cancelled_since(const WriteSet& step, const Identity& newcomer, Time is
   return held && held->time >= issued;
 }
 
+bool is_uninvited(const WriteSet& step, const Identity& doctor) {
+  const auto held = doctor.role == Role::doctor ? step.get(cancelled_invitations, doctor) : std::nullopt;
+  return held && !held->is_invited_again;
+}
+
 }  // namespace caduceus::roles

@@ -47,5 +47,7 @@ inline constexpr Table<Identity, InvitationCancelled> cancelled_invitations{hosp
 
 // Says whether a token or licence that was issued at this time belongs to a cancelled invitation.
 [[nodiscard]] bool was_cancelled_since(const WriteSet& step, const Identity& newcomer, Time issued);
+// Says whether a doctor's newest invitation is cancelled. The enrolment authority does not know that, and may give keys.
+[[nodiscard]] bool is_uninvited(const WriteSet& step, const Identity& doctor);
 
 }  // namespace caduceus::roles
