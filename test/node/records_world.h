@@ -58,9 +58,9 @@ class RecordsWorld : public testing::Test {
     running_->blobs = std::make_unique<store::WatchedBlobs>(*std::move(blobs), before_opening_);
     running_->chains = std::make_unique<Chains>(running_->node->sup(), running_->node->med(), sup_is_late_);
     running_->runtime = std::make_unique<AsioRuntime>(*loop_, store_, 1);
-    auto server =
-        RecordServer::open(*running_->runtime, genesis(), keys_of(hospital()), others_, store_, *running_->blobs, *running_->chains,
-                           {.publish_every = std::chrono::milliseconds(50), .checkpoint = checkpoint_, .journal = journal_});
+    auto server = RecordServer::open(
+        *running_->runtime, genesis(), keys_of(hospital()), others_, store_, *running_->blobs, *running_->chains,
+        {.publish_every = std::chrono::milliseconds(50), .checkpoint = checkpoint_, .journal = journal_, .licence_ends = licence_ends_});
     ASSERT_TRUE(server) << server.error().message;
     running_->server = *std::move(server);
     running_->sup = sup_network_.join(hospital().identity(), {}, admit, {}, running_->node->sup().events());
@@ -409,6 +409,7 @@ class RecordsWorld : public testing::Test {
   std::vector<Identity> others_;
   std::filesystem::path checkpoint_;
   Journal* journal_ = nullptr;  // from the next start() on
+  DirectoryExchange::LicenceEnds licence_ends_;  // from the next start() on
   std::atomic<std::uint64_t> sup_is_late_ = 0;  // ms
   store::SlowStore store_{RecordContext::columns.size()};  // the records port's
   store::BeforeOpening before_opening_;  // the bytes of a record

@@ -87,6 +87,7 @@ RecordServer::RecordServer(std::unique_ptr<RecordContext> context, std::vector<I
       context_(std::move(context)),
       questions_([this](std::function<void()> next) { context_->after({}, std::move(next)); }),
       notifications_(*context_, options.notifications),
+      directories_(*context_, endings_, options.licence_ends),
       shares_(*context_, options.shares),
       excerpt_writer_(*context_, analyses_, endings_, excerpt_copies_, excerpt_source_,
                       std::min(options.publish_every, ExcerptWriter::longest_gathering)),

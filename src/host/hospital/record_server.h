@@ -69,6 +69,7 @@ class RecordServer final : public TransportEvents {
     Journal* journal = nullptr;  // of the store, if the hospital keeps one
     RecordCheckpoints::OnCheckpoint on_checkpoint{};
     std::uint64_t hold_days = roles::usual_hold_days;
+    DirectoryExchange::LicenceEnds licence_ends{};  // of the licences that the hospital has issued, also while it was stopped
   };
   // What a monitor reads, at a cost that does not grow with the tables.
   struct Figures {
@@ -141,7 +142,7 @@ class RecordServer final : public TransportEvents {
   RecordLetters letters_{*context_, hospitals_};
   RecordNotifications notifications_;
   LevelAnnouncer level_{*context_};
-  DirectoryExchange directories_{*context_, endings_};
+  DirectoryExchange directories_;
   EnrolmentFront front_{*context_, hospitals_};
   RecordRenewals renewals_{*context_};
   RecordEndpoints endpoints_{*context_, hospitals_, [this](const std::string& address) { backups_.name_also(address); }};
@@ -190,7 +191,7 @@ class RecordServer final : public TransportEvents {
   FileMirror files_;
   RecordCheckpoints checkpoints_;
   RecordHandovers handovers_{*context_, deliveries_, letters_};
-  RequestGate gate_{*context_, keys_, endings_, progress_};
+  RequestGate gate_{*context_, keys_, endings_, progress_, directories_};
 };
 
 }  // namespace caduceus

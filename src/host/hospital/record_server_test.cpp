@@ -118,7 +118,6 @@ TEST_F(record_server, a_licence_of_another_hospital_than_the_doctors_opens_nothi
   write_records(1);
   const Grant given = grant(policy({{1, 1}}), 1);
   const Time now = NodeClock::wall();
-  commit(world().revocation(guest(), RevocationAction::add, now + 24 * hour, now));
   const auto lent = issue_licence(ppub(), hospital().keys.signing,
                                   {hospital().identity(), guest().identity(), 0, Time(now.value() - hour), now + 24 * hour}, world().rng);
   ASSERT_TRUE(lent);
@@ -126,6 +125,8 @@ TEST_F(record_server, a_licence_of_another_hospital_than_the_doctors_opens_nothi
       GrantRequester::begin(ppub(), guest().keys.signing, *lent, given, given.policy.records, NodeClock::wall(), world().rng);
   ASSERT_TRUE(requester);
   EXPECT_EQ(refusal(guest().identity(), sealed(requester->request())), name_of(Reject::request_licence));
+  commit(world().revocation(guest(), RevocationAction::add, now + 24 * hour, now));
+  EXPECT_EQ(refusal(guest().identity(), sealed(requester->request())), name_of(Reject::doctor_revoked));
 }
 
 TEST_F(record_server, an_erased_record_is_gone) {

@@ -48,7 +48,7 @@ Checked<void> RequestGate::check_node(RecordCall& call) {
 
 Checked<void> RequestGate::check_relationship(RecordCall& call) {
   const Role role = call.caller.role;
-  if (role == Role::doctor && !call.row->names(sender::any_doctor)) return context_.check_own_doctor(call.caller);
+  if (role == Role::doctor) return roles::check_doctor(*call.row, directories_.employment_of(call.caller), context_.self(), context_.now());
   if (role == Role::hospital && call.row->names(sender::seated_hospital) && !context_.is_seated(call.caller))
     return reject(Reject::caller_other);
   if (role == Role::patient && !call.row->names(sender::any_patient)) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/sup/state/custody.h"
+#include "host/hospital/members/directory_exchange.h"
 #include "host/hospital/restore/progress_reporter.h"
 #include "host/hospital/state/callers.h"
 #include "host/hospital/state/endings.h"
@@ -14,8 +15,9 @@ class RequestGate {
   using Serve = std::function<void(RecordCall)>;
 
   // REQUIRES: all outlive it.
-  RequestGate(RecordContext& context, RecordCallers& keys, RecordEndings& endings, ProgressReporter& progress)
-      : context_(context), keys_(keys), endings_(endings), progress_(progress) {}
+  RequestGate(RecordContext& context, RecordCallers& keys, RecordEndings& endings, ProgressReporter& progress,
+              DirectoryExchange& directories)
+      : context_(context), keys_(keys), endings_(endings), progress_(progress), directories_(directories) {}
 
   // Either answers the call itself, or calls `serve` once, which may be later. REQUIRES: the call has its row and its connection.
   void admit(RecordCall call, const Serve& serve);
@@ -30,6 +32,7 @@ class RequestGate {
   RecordCallers& keys_;
   RecordEndings& endings_;
   ProgressReporter& progress_;
+  DirectoryExchange& directories_;
 };
 
 }  // namespace caduceus

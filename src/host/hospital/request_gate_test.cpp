@@ -1,6 +1,7 @@
 // Sends every request to a hospital as every kind of sender, and compares the verdicts with the request's row. Its bytes and
 // verdicts are also compared with those that test/requests has recorded.
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
@@ -73,6 +74,30 @@ class RequestGateTest : public journal_test::JournalledWorld {
     change_tables(how);
     start();
   }
+  // Gives the hospital a copy of the guest's employer's directory.
+  void list_guest_until(Time end) {
+    const SigningKey& employer = world().hospital(1).keys.signing;
+    const Directory directory{employer.identity, NodeClock::wall(), {}, {{{guest().identity(), end}}}};
+    const SignedDirectory listed = sign_directory(ppub(), employer, directory, world().rng);
+    change_state([&](WriteSet& step) { EXPECT_TRUE(take_directory(step, ppub(), employer.verification_key(), listed)); });
+  }
+  // Returns what the hospital's own directory says about a doctor.
+  std::optional<Time> listed_until(const Identity& doctor) {
+    for (const SignedDirectory& one : answer_to(hospital().identity(), AskDirectories{}).newer.items) {
+      const auto& doctors = one.directory.doctors.items;
+      if (const auto found = std::ranges::find(doctors, doctor, &ListedDoctor::doctor); found != doctors.end())
+        return found->licensed_until;
+    }
+    return std::nullopt;
+  }
+  // Returns the requests that are served to a doctor, of whom no example shows a valid licence.
+  std::set<std::string> served_to(const Identity& doctor) {
+    std::set<std::string> served;
+    for (const RequestExample& one : request_examples({doctor, hospital().identity()})) {
+      if (refusal(doctor, one.request).empty()) served.emplace(one.name);
+    }
+    return served;
+  }
 
  private:
   static std::string letter_for(const RecordResponse& response) {
@@ -118,6 +143,70 @@ TEST_F(RequestGateTest, EachStateOfADoctorGetsItsRecordedVerdicts) {
   expect_verdicts("dD", doctor().identity());
   change_state([&](WriteSet& step) { apply_cancellation(step, {guest().identity(), now}); });
   expect_verdicts("dI", guest().identity());
+}
+
+TEST_F(RequestGateTest, ALapsedDoctorGetsOnlyRenewals) {
+  // AskNetwork passes the gate too, but its example is refused for its content.
+  const std::set<std::string> for_renewals{"AskDirectories", "AskRenewals", "EndpointsQuestion"};
+  const Identity lee = doctor().identity();
+  const Time now = NodeClock::wall();
+  licence_ends_[lee] = now;
+  list_guest_until(now);
+  for (const Identity& lapsed : {lee, guest().identity()}) {
+    EXPECT_EQ(served_to(lapsed), for_renewals);
+    EXPECT_EQ(refusal(lapsed, AskLostPeriods{}), name_of(Reject::licence_expired));
+  }
+  EXPECT_EQ(refusal(lee, AskLinked{patient()}), name_of(Reject::licence_expired));
+  get<Done>(hospital().identity(), UpdateDirectory{{}, {{{lee, now + hour}}}});
+  EXPECT_EQ(refusal(lee, AskLinked{patient()}), "");
+}
+
+TEST_F(RequestGateTest, ADismissalOutlastsItsRevocation) {
+  const Identity lee = doctor().identity();
+  const Time now = NodeClock::wall();
+  get<Done>(hospital().identity(), UpdateDirectory{{}, {{{lee, now + hour}}}});
+  commit(world().revocation(doctor(), RevocationAction::add, now + hour, now));
+  EXPECT_EQ(listed_until(lee), Time());
+  commit(world().revocation(doctor(), RevocationAction::take_off, now + hour, now + 1));
+  EXPECT_EQ(refusal(lee, AskLinked{patient()}), "") << "the node needs no update from the console";
+
+  commit(world().revocation(doctor(), RevocationAction::add, now + hour, now + 2));
+  EXPECT_EQ(listed_until(lee), Time());
+  // An hour later, the licence has ended and SUP has dropped the revocation.
+  licence_ends_[lee] = now;
+  restart();
+  commit(world().revocation(doctor(), RevocationAction::take_off, now + hour, now + 3));
+  get<Done>(hospital().identity(), UpdateDirectory{{}, {{{lee, now}}}});
+  EXPECT_EQ(refusal(lee, AskLinked{patient()}), name_of(Reject::doctor_revoked));
+  EXPECT_EQ(listed_until(lee), Time());
+}
+
+TEST_F(RequestGateTest, AnOldDirectoryRefusesNoEmergency) {
+  const Identity lee = doctor().identity();
+  visit();
+  deliver({text(1)});
+  licence_ends_[lee] = NodeClock::wall();
+  list_guest_until(Time());
+  EXPECT_EQ(refusal(guest().identity(), AskLostPeriods{}), name_of(Reject::doctor_revoked));
+  EXPECT_EQ(refusal(guest().identity(), sealed(request(grant(policy({{1, 1}}), 1), {{1, 1}}).request())), "");
+  const EmergencyTerms terms{EmergencyKind::open, lee, hospital().identity(), world().rng.bytes<32>(), {}, 3, NodeClock::wall()};
+  EXPECT_EQ(refusal(lee, BeginBacking{terms, {}, licence(doctor())}), "");
+  const std::set<std::string> steps{"AskSlot",      "LookUp",     "CompleteBacking", "BringSlot", "BeginComparison", "FinishComparison",
+                                    "AskCatalogue", "AskRecords", "AskPart",         "AskMarks",  "AskExcerpt"};
+  for (const RequestExample& one : request_examples({guest().identity(), hospital().identity()})) {
+    if (!steps.contains(one.name)) continue;
+    EXPECT_NE(refusal(guest().identity(), one.request), name_of(Reject::doctor_revoked)) << one.name;
+  }
+}
+
+TEST_F(RequestGateTest, ACancelledInvitationLeavesNoDoctor) {
+  const Identity newcomer{Role::doctor, {"dr-new"}, 1};
+  const Time end = NodeClock::wall() + hour;
+  answer_to(hospital().identity(), PendingInvitation{newcomer, end});
+  get<Done>(hospital().identity(), UpdateDirectory{{}, {{{newcomer, end}}}});
+  EXPECT_EQ(listed_until(newcomer), end);
+  answer_to(hospital().identity(), CancelInvitation{{}, newcomer});
+  EXPECT_FALSE(listed_until(newcomer).has_value());
 }
 
 TEST_F(RequestGateTest, EachStateOfAPatientGetsItsRecordedVerdicts) {

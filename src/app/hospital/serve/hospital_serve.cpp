@@ -26,6 +26,7 @@
 #include "app/terminal.h"
 #include "client/consortium/enrolling.h"
 #include "client/hospital/people/hospital_invite.h"
+#include "client/hospital/people/kept_licences.h"
 #include "client/hospital/session/hospital_folder.h"
 #include "client/hospital/session/staff_accounts.h"
 #include "client/hospital/status/hospital_status.h"
@@ -427,6 +428,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   record_options.on_checkpoint = std::bind_front(&ChainMirror::add_to, &mirror);
   record_options.backups = options.capacity.backups();
   record_options.hold_days = options.hold_days;
+  record_options.licence_ends = licence_ends_of(kept_licences(folder.licences(), self));
   record_options.scrub = scrub_options(folder.path(), config.journal);
   record_options.is_current_account = [&](const roles::StaffActor& actor) { return is_current_account(folder.path(), actor); };
   record_options.enrol_signer = [&](const Identity& signer) { return enrol_service_signer(folder, secrets, signer); };

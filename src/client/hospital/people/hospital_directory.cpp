@@ -68,8 +68,8 @@ struct PublishedNameOutput {
 Result<roles::UpdateDirectory> licences_update(const KeptLicences& kept, const Identity& named, const roles::DoctorProfile& profile) {
   if (kept.doctors.size() > roles::Directory::most_doctors) return tl::unexpected(Failure::of(Reject::too_long));
   roles::UpdateDirectory update;
-  for (const auto& [doctor, licences] : kept.doctors) {
-    update.doctors.items.push_back({doctor, last_of(licences).licence.expires, doctor == named ? profile : roles::DoctorProfile()});
+  for (const auto& [doctor, end] : licence_ends_of(kept)) {
+    update.doctors.items.push_back({doctor, end, doctor == named ? profile : roles::DoctorProfile()});
   }
   return update;
 }

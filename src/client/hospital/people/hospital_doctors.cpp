@@ -1,6 +1,8 @@
 // caduceus hospital hire, doctors, revoke, reinstate, reset-pin: who works for the hospital (docs/protocol.md §8), and lets a
 // doctor choose another PIN (R23).
 
+#include <set>
+
 #include "client/consortium/member.h"
 #include "client/hospital/people/hospital_directory.h"
 #include "client/hospital/people/kept_licences.h"
@@ -308,12 +310,35 @@ void list_doctor(const Desk& desk, const Identity& doctor, const DoctorsLicences
                                                {to_text(revoked ? revoked->expires : ends)})});
 }
 
+// Returns the doctors in the hospital's directory, or nothing if its node gives none.
+std::optional<std::set<Identity>> published_doctors(Desk& desk) {
+  const auto committees = desk.check_node().and_then([&] { return desk.committees(); });
+  if (!committees) return std::nullopt;
+  roles::AskDirectories only_own;
+  for (const Seat& seat : committees->newest().seats) {
+    if (seat.hospital != desk.self()) only_own.held.items.emplace_back(seat.hospital, Time(UINT64_MAX));
+  }
+  const auto answer = desk.ask(only_own);
+  if (!answer) return std::nullopt;
+  for (const roles::SignedDirectory& one : answer->newer.items) {
+    if (one.directory.hospital != desk.self()) continue;
+    std::set<Identity> listed;
+    for (const roles::ListedDoctor& entry : one.directory.doctors.items) listed.insert(entry.doctor);
+    return listed;
+  }
+  return std::nullopt;
+}
+
 Result<Reported<LicensedDoctorsOutput>> doctors(Desk& desk, const SupInput& input) {
   constexpr std::size_t at_once = 64;
   const KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
   std::vector<Identity> names;
   names.reserve(kept.doctors.size());
-  for (const auto& [doctor, licences] : kept.doctors) names.push_back(doctor);
+  // The licence of a cancelled invitation is kept so that it can be revoked, but the directory no longer has its doctor.
+  const auto published = published_doctors(desk);
+  for (const auto& [doctor, licences] : kept.doctors) {
+    if (!published || published->contains(doctor)) names.push_back(doctor);
+  }
   std::vector<LicensedDoctorRow> all;
   std::vector<std::vector<std::string>> rows;
   if (!names.empty()) {

@@ -36,6 +36,12 @@ KeptLicences kept_licences(const std::filesystem::path& folder, const Identity& 
   return kept;
 }
 
+std::map<Identity, Time> licence_ends_of(const KeptLicences& kept) {
+  std::map<Identity, Time> ends;
+  for (const auto& [doctor, licences] : kept.doctors) ends.emplace(doctor, last_of(licences).licence.expires);
+  return ends;
+}
+
 Result<Identity> doctor_named(const KeptLicences& kept, const std::string& name, Language language) {
   std::vector<Identity> found;
   for (const auto& [doctor, licences] : kept.doctors) {

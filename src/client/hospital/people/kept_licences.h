@@ -26,6 +26,8 @@ struct KeptLicences {
   std::vector<std::filesystem::path> odd;  // files in the folder that are no licence of this hospital's
 };
 [[nodiscard]] KeptLicences kept_licences(const std::filesystem::path& folder, const Identity& hospital);
+// Returns the end of each doctor's last licence.
+[[nodiscard]] std::map<Identity, Time> licence_ends_of(const KeptLicences& kept);
 
 // Finds a doctor by name, as plain_name() and to_string() write it. Errors: the hospital gave nobody of this name a
 // licence, or several.

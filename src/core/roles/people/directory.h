@@ -1,5 +1,5 @@
 // Defines a hospital's directory: what people call the hospital and the doctors it has licensed, under its signature
-// (docs/protocol.md §2, "Directories"). A directory is for display, and authorises nothing.
+// (docs/protocol.md §2, "Directories"). A directory gives no right, but its dates end a doctor's standing.
 #pragma once
 
 #include "core/base/language.h"

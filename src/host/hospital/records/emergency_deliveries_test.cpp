@@ -118,7 +118,7 @@ TEST_F(emergency_deliveries, a_revoked_doctor_adds_nothing) {
   const Time now = NodeClock::wall();
   commit(world().revocation(guest(), RevocationAction::add, now + hour, now));
   EXPECT_EQ(refusal_of_guest(delivery), name_of(Reject::doctor_revoked));
-  EXPECT_EQ(refusal_of_guest(roles::AskRenewals{}), name_of(Reject::doctor_revoked));
+  EXPECT_EQ(refusal_of_guest(roles::Upload{{1}, {}, 1, 0, {{1}}}), name_of(Reject::doctor_revoked));
 }
 
 }  // namespace

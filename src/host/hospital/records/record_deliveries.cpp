@@ -59,7 +59,6 @@ Checked<void> RecordDeliveries::check_uploader(const Identity& caller) const {
     if (context_.chains().sup().departure(context_.self())) return reject(Reject::hospital_gone);
     return context_.step().get(roles::replaced_patients, caller) ? reject(Reject::visit_unknown) : Checked<void>();
   }
-  if (caller.role == Role::doctor) TRY_VOID(context_.employer_of(caller));
   if (caller == context_.self() || caller.role != Role::hospital) return {};
   if (!context_.step().get(roles::taken_over, caller)) return reject(Reject::handover_unwanted);
   if (context_.chains().sup().state().get(sup::StateKey::succession(caller))) return reject(Reject::hospital_gone);
@@ -211,7 +210,7 @@ Checked<void> RecordDeliveries::admit_author(roles::WriteSet& step, const Identi
 
 void RecordDeliveries::on(RecordCall call, roles::Deliver delivery) {
   // A record for an earlier name goes where that name's records went, unless it arrived before they did. An emergency ends with its name.
-  if (context_.check_own_doctor(call.caller) && !roles::delivered_before(context_.step(), delivery).value_or(std::nullopt))
+  if (context_.employer_of(call.caller) == context_.self() && !roles::delivered_before(context_.step(), delivery).value_or(std::nullopt))
     delivery.patient = roles::file_name_of(context_.step(), delivery.patient);
   const Identity patient = delivery.patient;
   context_.run_exclusive(std::move(call), about_patient(patient), [this, delivery = std::move(delivery)](RecordCall mine) mutable {

@@ -16,14 +16,12 @@ Checked<void> RecordRenewals::on(const RecordCall& call, const roles::OfferLicen
 }
 
 Checked<void> RecordRenewals::on(const RecordCall& call, const roles::AskRenewals& ask) {
-  TRY_VOID(context_.employer_of(call.caller));
   const roles::WriteSet step = context_.step();
   context_.commit(call, step, roles::renewals_for(step, call.caller, ask));
   return {};
 }
 
 Checked<void> RecordRenewals::on(const RecordCall& call, const roles::SignAgain& request) {
-  TRY_VOID(context_.employer_of(call.caller));
   const roles::LateGroup& late = request.late;
   if (late.group.group.doctor != call.caller) return reject(Reject::caller_other);
   if (context_.chains().is_spent(call.caller, late.group.group.slot)) return reject(Reject::slot_used);

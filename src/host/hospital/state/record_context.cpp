@@ -240,14 +240,6 @@ Checked<roles::Party> RecordContext::party_of(const Identity& identity) {
   return parties_.emplace(identity, roles::Party{{identity, *key}, *sealing, account->hospital}).first->second;
 }
 
-Checked<void> RecordContext::check_own_doctor(const Identity& caller) const {
-  if (caller.role != Role::doctor) return reject(Reject::caller_other);
-  const auto account = chains_.sup().account(caller);
-  if (!account || account->hospital != self()) return reject(Reject::caller_other);
-  if (chains_.sup().is_revoked(self(), caller)) return reject(Reject::doctor_revoked);
-  return {};
-}
-
 Checked<Identity> RecordContext::employer_of(const Identity& doctor) const {
   const auto account = chains_.sup().account(doctor);
   if (doctor.role != Role::doctor || !account) return reject(Reject::caller_other);

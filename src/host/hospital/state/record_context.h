@@ -317,8 +317,6 @@ class RecordContext {
   // A doctor's or hospital's registered key. Reject::account_unknown.
   [[nodiscard]] Checked<VerificationKey> key_of(const Identity& identity);
   [[nodiscard]] Checked<roles::Party> party_of(const Identity& identity);
-  // The caller is a doctor of this hospital, and not revoked. Reject::caller_other, doctor_revoked.
-  [[nodiscard]] Checked<void> check_own_doctor(const Identity& caller) const;
   [[nodiscard]] sup::Seated seated() const;
   // Returns the hospital that a doctor's account names. Errors: Reject::caller_other, doctor_revoked.
   [[nodiscard]] Checked<Identity> employer_of(const Identity& doctor) const;

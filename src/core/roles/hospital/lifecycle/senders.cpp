@@ -1,7 +1,7 @@
 #include "core/roles/hospital/lifecycle/senders.h"
 
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
-#include "core/roles/hospital/patients/invitations.h"
+#include "core/roles/hospital/members/hospital_enrolment.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/state/name_changes.h"
 
@@ -26,6 +26,15 @@ Checked<void> check_keys(const WriteSet& step, const RequestRow& row, const Iden
   }
   if (!row.names(sender::former_representative) && has_representation_ended(step, caller, now)) return reject(Reject::representation_ended);
   return {};
+}
+
+Checked<void> check_doctor(const RequestRow& row, const Employment& doctor, const Identity& self, Time now) {
+  if (!row.names(sender::any_doctor) && doctor.employer != self) return reject(Reject::caller_other);
+  if (row.names(sender::lapsed_doctor)) return {};
+  if (doctor.is_revoked) return reject(Reject::doctor_revoked);
+  // A copy of a directory can be behind, and must not refuse an emergency. A revocation outlasts every licence that could be shown.
+  if (row.names(sender::shows_licence) || !doctor.licensed_until || now < *doctor.licensed_until) return {};
+  return reject(*doctor.licensed_until == Time() ? Reject::doctor_revoked : Reject::licence_expired);
 }
 
 Checked<void> check_recipient(const WriteSet& step, const Identity& depositor, const Identity& recipient, Time now) {

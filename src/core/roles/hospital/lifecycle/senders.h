@@ -11,6 +11,17 @@ namespace caduceus::roles {
 // Checks that the caller's keys have not lost the right to this request.
 // Errors: Reject::patient_on_paper, name_replaced, invitation_cancelled, representation_ended.
 [[nodiscard]] Checked<void> check_keys(const WriteSet& step, const RequestRow& row, const Identity& caller, Time now);
+
+// What SUP and the directories say about a doctor.
+struct Employment {
+  std::optional<Identity> employer{};  // that the doctor's account names
+  bool is_revoked = false;  // also if the employer has left
+  std::optional<Time> licensed_until{};  // in the employer's directory, if this node has an entry
+};
+// Decides a doctor's standing, and whether it allows this request (docs/protocol.md §2, "A doctor's standing").
+// Errors: Reject::caller_other, doctor_revoked, licence_expired.
+[[nodiscard]] Checked<void> check_doctor(const RequestRow& row, const Employment& doctor, const Identity& self, Time now);
+
 // Checks that somebody would read a doctor's message to this patient. A hospital's message is never refused for that, since it would be sent
 // again for ever. Errors: Reject::patient_moved, patient_on_paper, patient_left.
 [[nodiscard]] Checked<void> check_recipient(const WriteSet& step, const Identity& depositor, const Identity& recipient, Time now);

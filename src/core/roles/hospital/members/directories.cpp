@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/crypto/primitives/hash.h"
+#include "core/roles/hospital/members/hospital_enrolment.h"
 #include "core/roles/hospital/members/professions.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 #include "core/roles/people/profession.h"
@@ -12,9 +13,17 @@ namespace {
 
 constexpr Table<Byte, PrivacyNotice> own_privacy_notice{hospital_table::privacy_notice};  // one, under 0
 
+void apply_staff_endings(std::vector<ListedDoctor>& doctors, const WriteSet& step, const StaffOnSup& on_sup) {
+  std::erase_if(doctors, [&](const ListedDoctor& one) { return is_uninvited(step, one.doctor) && !on_sup.has_account(one.doctor); });
+  for (ListedDoctor& one : doctors) {
+    if (on_sup.is_revoked(one.doctor) || is_uninvited(step, one.doctor)) one.licensed_until = {};
+  }
+}
+
 }  // namespace
 
-Checked<void> update_directory(WriteSet& step, const G1& ppub, const SigningKey& self, const UpdateDirectory& update, Time now, Rng& rng) {
+Checked<void> update_directory(WriteSet& step, const G1& ppub, const SigningKey& self, const UpdateDirectory& update, Time now, Rng& rng,
+                               const StaffOnSup& on_sup) {
   if (const auto& given = update.profession.value) set_profession(step, given->first, given->second, now);
   const auto held = step.get(directories, self.identity);
   Directory next = held ? held->directory : Directory{self.identity};
@@ -24,12 +33,14 @@ Checked<void> update_directory(WriteSet& step, const G1& ppub, const SigningKey&
   for (const ListedDoctor& one : update.doctors.items) {
     auto place = std::ranges::lower_bound(doctors, one.doctor, {}, &ListedDoctor::doctor);
     if (place == doctors.end() || place->doctor != one.doctor)
-      place = doctors.insert(place, {one.doctor, {}, with_profession(one.profile, Profession::doctor)});
-    place->licensed_until = one.licensed_until;
+      place = doctors.insert(place, {one.doctor, one.licensed_until, with_profession(one.profile, Profession::doctor)});
+    const bool stays_dismissed = place->licensed_until == Time() && one.licensed_until <= std::max(now, on_sup.time);
+    if (!stays_dismissed) place->licensed_until = std::max(place->licensed_until, one.licensed_until);
     const auto set = step.get(professions, one.doctor.name);
     place->profile =
         with_profession(one.profile.name.empty() ? place->profile : one.profile, set ? set->profession : profession_in(place->profile));
   }
+  apply_staff_endings(doctors, step, on_sup);
   if (doctors.size() > Directory::most_doctors) return reject(Reject::too_long);
   if (encode(next) == before) return {};
   next.issued = std::max(now, next.issued + 1);
@@ -96,6 +107,14 @@ DirectoryExcerpts DirectoryIndex::answer(const WriteSet& step, const AskNames& a
     excerpts.items.emplace_back(indexed.excerpt()).doctor.emplace(*found, indexed.tree.prove(position));
   }
   return excerpts;
+}
+
+std::optional<Time> DirectoryIndex::licensed_until(const WriteSet& step, const Identity& employer, const Identity& doctor) {
+  const auto issued = step.get(directory_versions, employer);
+  if (!issued) return std::nullopt;
+  const std::vector<ListedDoctor>& doctors = at(step, employer, *issued).whole.directory.doctors.items;
+  const auto found = std::ranges::lower_bound(doctors, doctor, {}, &ListedDoctor::doctor);
+  return found != doctors.end() && found->doctor == doctor ? std::optional(found->licensed_until) : std::nullopt;
 }
 
 Checked<Done> handle(const RequestContext& context, const SetPrivacyNotice& request) {

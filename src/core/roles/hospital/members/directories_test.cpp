@@ -2,7 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <set>
+
 #include "core/crypto/primitives/hash.h"
+#include "core/roles/hospital/members/hospital_enrolment.h"
 #include "core/roles/hospital/state/patient_rows.h"
 #include "test/hospital_tables.h"
 
@@ -29,7 +32,7 @@ struct DirectoriesTest : testing::Test, HospitalTables {
   };
 
   SignedDirectory publish(const SigningKey& key, const UpdateDirectory& update, Time time) {
-    step([&](WriteSet& writes) { EXPECT_TRUE(update_directory(writes, ppub, key, update, time, rng)); });
+    step([&](WriteSet& writes) { EXPECT_TRUE(update_directory(writes, ppub, key, update, time, rng, on_sup)); });
     return read().get(directories, key.identity).value();
   }
   static UpdateDirectory staff(std::size_t size, const std::string& name, std::size_t first = 0) {
@@ -39,18 +42,53 @@ struct DirectoriesTest : testing::Test, HospitalTables {
     }
     return update;
   }
+  // Publishes the end of the first doctor's licence, and returns what the directory then lists.
+  std::optional<Time> listed_after(Time end) {
+    UpdateDirectory update = staff(1, "");
+    update.doctors.items[0].licensed_until = end;
+    publish(employer.signing, update, now);
+    return DirectoryIndex().licensed_until(read(), employer.signing.identity, first_doctor);
+  }
+
+  const Identity first_doctor = staff(1, "").doctors.items[0].doctor;
+  std::set<Identity> revoked, enrolled;
+  StaffOnSup on_sup{Time(), [this](const Identity& one) { return revoked.contains(one); },
+                    [this](const Identity& one) { return enrolled.contains(one); }};
 };
 
 TEST_F(DirectoriesTest, ANameOutlivesItsLicenceAndAClockThatGoesBack) {
   publish(employer.signing, staff(2, "Dr Lee"), now);
-  UpdateDirectory dismissal = staff(1, "");
+  const UpdateDirectory dismissal = staff(1, "");
   EXPECT_EQ(publish(employer.signing, dismissal, now + 9).directory.issued, now) << "nothing has changed";
-  dismissal.doctors.items[0].licensed_until = {};
+  revoked.insert(first_doctor);
   const Directory after = publish(employer.signing, dismissal, Time(1)).directory;
   EXPECT_GT(after.issued, now);
   ASSERT_EQ(after.doctors.items.size(), 2U);
   EXPECT_EQ(after.doctors.items[0].licensed_until, Time());
   EXPECT_EQ(after.doctors.items[0].profile.name.in(Language::chinese), "Dr Lee");
+}
+
+TEST_F(DirectoriesTest, AnUpdateKeepsADismissal) {
+  EXPECT_EQ(listed_after(now + 9), now + 9);
+  EXPECT_EQ(listed_after(now + 5), now + 9) << "a restore may have lost the later licence";
+  revoked.insert(first_doctor);
+  EXPECT_EQ(listed_after(now + 9), Time());
+  revoked.clear();
+  EXPECT_EQ(listed_after(now), Time()) << "the revocation has expired with the licence";
+  on_sup.time = now + 9;
+  EXPECT_EQ(listed_after(now + 9), Time()) << "it has expired on SUP, whose clock is ahead";
+  EXPECT_EQ(listed_after(now + 10), now + 10) << "the doctor is reinstated, or has a new licence";
+}
+
+TEST_F(DirectoriesTest, ADoctorWhoseInvitationIsCancelledIsNotLicensed) {
+  publish(employer.signing, staff(2, "Dr Lee"), now);
+  step([&](WriteSet& writes) { writes.put(cancelled_invitations, first_doctor, InvitationCancelled{first_doctor, now}); });
+  EXPECT_EQ(publish(employer.signing, {}, now).directory.doctors.items.size(), 1U);
+  EXPECT_FALSE(listed_after(now + 9).has_value());
+  enrolled.insert(first_doctor);
+  EXPECT_EQ(listed_after(now + 9), Time());
+  step([&](WriteSet& writes) { writes.put(cancelled_invitations, first_doctor, InvitationCancelled{first_doctor, now, true}); });
+  EXPECT_EQ(listed_after(now + 9), now + 9);
 }
 
 TEST_F(DirectoriesTest, OnlyTheHospitalsOwnNewerWordIsTaken) {
