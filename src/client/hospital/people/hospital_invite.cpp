@@ -355,7 +355,6 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
   say_invited_patient(invited, self, speaker, report);
   report.output.order = std::move(ordered.output.order);
   std::ranges::move(ordered.shown, std::back_inserter(report.shown));
-  if (is_doctor) publish_licences(folder, hospital, given.identity, input.doctor, report.troubles);
   if (const std::string wallet = folder.wallet_link(); !is_doctor && !wallet.empty()) {
     const std::string link = wallet + "#" + text;  // a browser sends nobody what stands behind the sign
     report.output.link = link;
@@ -365,6 +364,8 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
   if (!listed)
     report.troubles.push_back(
         Message("The invitation is valid, but was not checked for namesakes or added to the list of invitations: {0}"_t, {listed.error()}));
+  // This comes last, because the directory omits a doctor until the new invitation has replaced a cancelled one.
+  if (is_doctor) publish_licences(folder, hospital, given.identity, input.doctor, report.troubles);
   return report;
 }
 

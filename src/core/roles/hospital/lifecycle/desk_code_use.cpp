@@ -76,7 +76,7 @@ void spend_desk_code(WriteSet& step, const Identity& hospital, DeskCode code, co
     if (own && own->is_returning() && !own->used_by && !NumberTable(step).held_by(user).has_joined()) store_numbers(step, user, {});
     // The code with which the user enrolled may have lapsed before the link was made.
     if (own && own->used_by != user && !step.has_under(visits, encode(user))) {
-      end_invitation(step, user, now);  // without the index, its order could no longer hold it back
+      end_superseded_invitation(step, user, now);  // without the index, its order could no longer hold it back
       step.erase(codes_by_newcomer, user);
     }
     if (const auto appointment = appointment_in_force(step, code.newcomer, now)) appoint(step, hospital, user, *appointment, now);
