@@ -186,6 +186,16 @@ void fetch_names_from_fallback(Wallet& wallet, const Identity& fallback) {
   static_cast<void>(fetch_names(wallet, fallback, true, names_to_ask(wallet.step(), fallback, {fallback}, wall_clock()).at(fallback)));
 }
 
+bool is_listed_as_dismissed(Wallet& wallet, const Identity& employer, const Identity& doctor) {
+  const auto is_held_so = [&] {
+    const auto listed = held_name_under(wallet.step(), employer, doctor).listed;
+    return listed && listed->licensed_until == Time();
+  };
+  if (!is_held_so()) return false;
+  refresh_names(wallet, true);  // The doctor may just have been reinstated.
+  return is_held_so();
+}
+
 KnownNames held_names(const roles::WriteSet& step) {
   KnownNames::All all;
   step.for_each_under(held_hospital_names, {}, [&](const Identity& hospital, const roles::DirectoryHead& head) {

@@ -31,6 +31,9 @@ void refresh_names(Wallet& wallet, bool has_news);
 // Asks a fallback for the names of doctors who have just written through it.
 void fetch_names_from_fallback(Wallet& wallet, const Identity& fallback);
 
+// Says whether the employer's directory lists the doctor as dismissed. If the held entry does, it is fetched again first.
+[[nodiscard]] bool is_listed_as_dismissed(Wallet& wallet, const Identity& employer, const Identity& doctor);
+
 // Returns the held names, as directories that list no other doctors.
 [[nodiscard]] KnownNames held_names(const roles::WriteSet& step);
 // Copies the names from the wallet whose keys are replaced.

@@ -41,8 +41,8 @@ template <std::ranges::forward_range Ids>
 
 // Returns the name of the hospital that a doctor works for; empty: he has never written.
 [[nodiscard]] std::string employer_of(const roles::WriteSet& step, const Identity& doctor);
-// Says whether his hospital has revoked his licence, as SUP has it now. Nothing: SUP cannot be asked, which is a
-// trouble.
+// Says whether the doctor's hospital has dismissed them, as SUP or that hospital's directory has it now. Nothing: SUP
+// cannot be asked, which is a trouble.
 [[nodiscard]] std::optional<bool> is_dismissed(Wallet& wallet, const Identity& doctor, std::vector<Message>& troubles);
 
 // Finds a doctor with whom the wallet has agreed on keys, by name.

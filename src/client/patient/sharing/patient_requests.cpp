@@ -4,6 +4,7 @@
 #include "client/patient/consent/pending_erasures.h"
 #include "client/patient/records/own_records.h"
 #include "client/patient/records/record_pages.h"
+#include "client/patient/session/wallet_names.h"
 #include "client/patient/sharing/patient_grants.h"
 #include "client/patient/sync/patient_sync.h"
 #include "core/base/shown_text.h"
@@ -343,7 +344,9 @@ std::optional<bool> is_dismissed(Wallet& wallet, const Identity& doctor, std::ve
   const auto party = wallet.step().get(pat::correspondents, doctor);
   if (!party) return std::nullopt;
   const auto revocation = wallet.chains().sup().revocation(party->relay, doctor);
-  if (revocation) return revocation->value || wallet.chains().sup().client().committees().departure_of(party->relay);
+  if (revocation && (revocation->value || wallet.chains().sup().client().committees().departure_of(party->relay))) return true;
+  // SUP drops a revocation when the doctor's last licence expires.
+  if (revocation) return is_listed_as_dismissed(wallet, party->relay, doctor);
   troubles.push_back(Message("whether {0} still works there could not be checked: {1}"_t, {short_name(doctor), revocation.error()}));
   return std::nullopt;
 }
