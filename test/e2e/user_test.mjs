@@ -67,16 +67,20 @@ async function main() {
     expect(asked.status === 0 && (await until('the copy', async () => (await records()).length === 2)), asked.err);
   });
 
-  await part('of a doctor who was dismissed, what he signed waits, and his request says so', async () => {
+  await part('of a doctor who was dismissed, what he signed or asks waits, and his earlier request says so', async () => {
+    const asking = (purpose) => ['doctor', 'ask', '--patient', card, '--hospital', 'h1', '--purpose', purpose];
+    const request = async (id) => {
+      await net.attemptOf('dr-lee', 'doctor', 'sync');
+      return (await net.of('pat-a', 'patient', 'requests')).requests.find((one) => one.question === id);
+    };
+    const { question } = await net.of('dr-lee', ...asking('treatment'));
+    await until('the request', () => request(question));
     await net.of('h1', 'hospital', 'revoke', '--doctor', 'dr-lee.h1');
     const refused = await write('dr-lee', await text('last day.txt', 'written on the last day'));
     expect(refused.status === 1 && /do not write it again/.test(refused.err), refused.err);
-    const { question } = await net.of('dr-lee', 'doctor', 'ask', '--patient', card, '--hospital', 'h1', '--purpose', 'treatment');
-    await until('the request', async () => {
-      await net.attemptOf('dr-lee', 'doctor', 'sync');
-      const { requests } = await net.of('pat-a', 'patient', 'requests');
-      return requests.find((one) => one.question === question)?.dismissed;
-    });
+    await until('the mark', async () => (await request(question))?.dismissed);
+    const late = await net.attemptOf('dr-lee', ...asking('a second opinion'));
+    expect(late.json?.question && !(await request(late.json.question)), `a dismissed doctor's request: ${about(late)}`);
     expect(/no longer works at h1/.test((await shown('pat-a', 'patient', 'requests')).out), 'she sees no difference');
     const [{ place }] = await records();
     const granted = await net.attemptOf('pat-a', 'patient', 'grant', '--question', question, '--records', place);
@@ -85,6 +89,8 @@ async function main() {
     await net.of('h1', 'hospital', 'reinstate', '--doctor', 'dr-lee.h1');
     await until('it is delivered', async () => (await net.attemptOf('dr-lee', 'doctor', 'sync')).json?.deliveries === 0);
     await until('she has it', async () => (await records()).filter(({ title }) => /last day/.test(title)).length === 1);
+    await until('the request that has waited', async () => (await request(late.json.question))?.dismissed === false);
+    await net.of('pat-a', 'patient', 'deny', '--question', late.json.question);
   });
 
   await part("another patient's record is refused by name", async () => {

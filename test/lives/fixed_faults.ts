@@ -64,6 +64,14 @@ export const fixedFaults: Record<string, string> = {
   'A parent gets restored access at a hospital that was added in the app.':
     'join who=adult; join who=child; addHospital who=child at=h3 how=app; restoreAccess who=child; visitDesk who=child at=h3',
 
+  // A doctor's standing, and cancelled invitations
+  'A doctor whose licence has run out releases no held result.':
+    'join; days count=12; feed via=put kind=result label=held; release by=locum-h1; tryAsStaff by=locum-h1',
+  "A dismissal outlasts the doctor's licence, at the hospital and in the app.": `join; feed via=put kind=allergy label=none;
+    consent to=locum-h1 follows=yes days=80; dismiss doctor=locum-h1; days count=12; feed via=put kind=result label=held;
+    release by=locum-h1; tryAsStaff by=locum-h1`,
+  'A cancelled invitation leaves no doctor or patient behind.': 'join; cancelInvitation',
+
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,

@@ -197,7 +197,7 @@ export class Truth {
 
   // Standing
 
-  /** A dismissed doctor, or one whose licence has run out, is served nothing. Only a reinstatement or a renewal changes that. */
+  /** A dismissed doctor, or one whose licence has run out, is served nothing but a renewal. Only a reinstatement or a renewal changes that. */
   isInStanding(doctor: Doctor) {
     return !doctor.isDismissed && this.day < doctor.licensedUntil;
   }

@@ -1,10 +1,23 @@
 // The hospitals' staff correct names, erase records, dismiss doctors, answer patients, and make everyday mistakes.
 import { eventually } from '../../../tools/devnet/patience.mjs';
 import type { Family } from '../family.ts';
-import { days, type Hospital, hospitals, type Link, type MedicalRecord, type Person, storedOf } from '../truth.ts';
+import { inventedWord } from '../markers.ts';
+import { type Doctor, days, type Hospital, hospitals, type Link, type MedicalRecord, type Person, storedOf } from '../truth.ts';
 import { describe } from '../violation.ts';
 import { deliverQueued } from './entries.ts';
-import { canDecide, canUseApp, choice, type Events, hasMoved, hospitalsOf, isSettled, numbersOf, visibleFacts, when } from './event.ts';
+import {
+  canDecide,
+  canUseApp,
+  checkIn,
+  choice,
+  type Events,
+  hasMoved,
+  hospitalsOf,
+  isSettled,
+  numbersOf,
+  visibleFacts,
+  when,
+} from './event.ts';
 
 const desksOf = (family: Family, person: Person) =>
   hospitalsOf(family.truth, person)
@@ -28,9 +41,28 @@ async function cancelInvitation(family: Family, at: Hospital) {
   const [operator, name] = [family.operator(at), `newcomer-${family.index}-${family.step}.${at}`];
   const { identity } = await operator.do('hospital invite', { role: 'doctor', name });
   await operator.do('hospital cancel-invitation', { identity });
-  const { report, command } = await operator.try('hospital doctors', {});
-  if (report?.doctors.some(({ doctor, state }) => doctor.includes(name) && state === 'in_force')) {
-    family.violations.push({ rule: 'not done', what: 'a doctor whose invitation was cancelled is listed with a licence', command });
+  const patient = await operator.do('hospital invite', { role: 'patient', 'known-as': inventedWord(name), born: '1931-02-03' });
+  await operator.do('hospital cancel-invitation', { identity: patient.identity });
+  const lists = [
+    await operator.try('hospital doctors', {}),
+    await operator.try('hospital directory', {}),
+    await operator.try('hospital patients', { name: '1931-02-03' }),
+  ];
+  for (const { text, command } of lists) {
+    if (text.includes(identity) || text.includes(patient.identity))
+      family.violations.push({ rule: 'not done', what: 'somebody whose invitation was cancelled is still listed', command });
+  }
+}
+
+/** Until a hospital has copied the employer's directory, it keeps the doctor's messages waiting. */
+async function untilLicensedEverywhere(family: Family, doctor: Doctor) {
+  const isLicensed = (one: { doctor: string; licensed_until: number }) =>
+    one.doctor.startsWith(`doctor:${family.accountOf(doctor)}#`) && one.licensed_until > family.net.now.getTime();
+  for (const at of hospitals) {
+    await eventually(`${at} lists the doctor as licensed`, () => family.operator(at).do('hospital directory', {}), {
+      holds: ({ doctors }) => doctors.some(isLicensed),
+      patience: 30_000,
+    });
   }
 }
 
@@ -116,6 +148,21 @@ export const staffEvents: Events = {
           ),
         ),
   },
+  // A dismissed or lapsed doctor still has their keys, and tries what needs no grant.
+  tryAsStaff: {
+    weight: 1,
+    choices: (family, person) =>
+      family.truth.doctors
+        .filter((doctor) => !family.truth.isInStanding(doctor) && !family.truth.down)
+        .map((doctor) =>
+          choice({ by: doctor.login }, async () => {
+            const [agent, about] = [family.agent(doctor), { reader: doctor }];
+            const held = await agent.try('doctor held', checkIn(family, person));
+            family.expectRefusal(held, 'a doctor without standing has listed held results', about);
+            family.expectRefusal(await agent.try('doctor sync', {}), 'a doctor without standing has collected their mail', about);
+          }),
+        ),
+  },
   // The hospital takes a dismissal back, or renews a licence that has run out.
   rehire: {
     weight: 0.7,
@@ -136,6 +183,7 @@ export const staffEvents: Events = {
               doctor.isDismissed ? { isDismissed: false } : { licensedUntil: truth.day + days.licence },
             );
             await family.net.untilAllHaveCommitted();
+            await untilLicensedEverywhere(family, doctor);
             await eventually('the doctor may work again', () => family.agent(doctor).do('doctor sync', {}), { patience: 30_000 });
             await deliverQueued(family);
           }),
