@@ -113,15 +113,6 @@ export const knownFaults: KnownFault[] = [
     example: 'join; firstCard; cardDetails; signOutOthers from=phone',
   },
   {
-    id: 'lapsed-is-staff',
-    what: 'A doctor whose licence has run out, also after a dismissal, can release a held result, and the app stops showing the dismissal.',
-    patterns: {
-      accepted: ({ step, reader, truth }) => step.event === 'release' && typeof reader === 'object' && truth.day >= reader.licensedUntil,
-      changed: ({ what, reader, truth }) => /is dismissed/.test(what) && typeof reader === 'object' && truth.day >= reader.licensedUntil,
-    },
-    example: 'join; days count=12; feed via=put kind=result label=held; release by=locum-h1',
-  },
-  {
     id: 'representation-returns',
     what: "A parent whose representation has ended comes back through a second hospital, and the child's own keys end at majority.",
     patterns: { changed: (sighting) => /names The parent/.test(sighting.what) && stepsOf(sighting, 'endRepresentation').length > 0 },
@@ -145,12 +136,6 @@ export const knownFaults: KnownFault[] = [
     follow: ({ consent, truth }) =>
       Object.assign(consent ?? {}, { ticked: new Set(), hospitals: new Set(), followed: new Set(), undecided: new Set(truth.facts) }),
     example: 'join; consent to=staff-h2 follows=yes; mistakeCarer; withdrawCarer',
-  },
-  {
-    id: 'cancelled-doctor-stays',
-    what: 'A doctor whose invitation was cancelled is listed as licensed.',
-    patterns: { 'not done': after('cancelInvitation', /listed with a licence/) },
-    example: 'join; cancelInvitation',
   },
   {
     id: 'erased-stop',
