@@ -79,6 +79,14 @@ export const fixedFaults: Record<string, string> = {
   'A consent resumes for doctor and patient when a mistaken end of a representation is withdrawn.':
     'join; consent to=staff-h2 follows=yes; mistakeCarer; withdrawCarer',
 
+  // A doctor's standing, and cancelled invitations
+  'A doctor whose licence has run out releases no held result.':
+    'join; days count=12; feed via=put kind=result label=held; release by=locum-h1; tryAsStaff by=locum-h1',
+  "A dismissal outlasts the doctor's licence, at the hospital and in the app.": `join; feed via=put kind=allergy label=none;
+    consent to=locum-h1 follows=yes days=80; dismiss doctor=locum-h1; days count=12; feed via=put kind=result label=held;
+    release by=locum-h1; tryAsStaff by=locum-h1`,
+  'A cancelled invitation leaves no doctor or patient behind.': 'join; cancelInvitation',
+
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,

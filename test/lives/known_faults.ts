@@ -91,21 +91,6 @@ export const knownFaults: KnownFault[] = [
     example: 'join; firstCard; cardDetails; signOutOthers from=phone',
   },
   {
-    id: 'lapsed-is-staff',
-    what: 'A doctor whose licence has run out, also after a dismissal, can release a held result, and the app stops showing the dismissal.',
-    patterns: {
-      accepted: ({ step, reader, truth }) => step.event === 'release' && typeof reader === 'object' && truth.day >= reader.licensedUntil,
-      changed: ({ what, reader, truth }) => /is dismissed/.test(what) && typeof reader === 'object' && truth.day >= reader.licensedUntil,
-    },
-    example: 'join; days count=12; feed via=put kind=result label=held; release by=locum-h1',
-  },
-  {
-    id: 'cancelled-doctor-stays',
-    what: 'A doctor whose invitation was cancelled is listed as licensed.',
-    patterns: { 'not done': after('cancelInvitation', /listed with a licence/) },
-    example: 'join; cancelInvitation',
-  },
-  {
     id: 'erased-stop',
     what: 'A medicine or diagnosis whose stop was erased looks plainly current again.',
     patterns: { 'looks current': about(({ role, erasure }) => role === 'stop' && erasure) },
