@@ -68,9 +68,9 @@ async function readmission(colin, mei) {
   );
   const {
     invitation,
-    order: { order, made, due },
+    order: { order, due },
   } = await colin('invite', { role: 'patient', patient, reason: 'passport' });
-  assert.equal(due - made, 72 * 3_600_000);
+  assert.equal(due, null);
   await isMailed('ann');
   await hasRecord('ann', 'has requested a change');
   await assert.rejects(app('new-phone', 'start', invitation), /does not work yet/);
@@ -79,7 +79,6 @@ async function readmission(colin, mei) {
 
   await app('ann', 'object', '--hospital', 'h1', '--order', order);
   assert.equal((await openOrders('ann'))[0].outcome, 'objected');
-  assert.equal((await mei('orders')).orders[0].due, null);
   await assert.rejects(mei('approve', { order }), /has objected/);
   await mei('approve', { order, 'despite-objection': true });
   const { identity } = await app('new-phone', 'start', invitation);

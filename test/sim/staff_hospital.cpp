@@ -223,7 +223,9 @@ Hospital::Placed Hospital::place_newest_order() {
   const Id number = model_.orders.size() - 1;
   const Order& order = model_.orders.back();
   roles::PlaceOrder request{actor_of(order.by), change_of(order), code_of(number)};
-  const bool skips_approval = (bug_ == "bind-alone" && order.kind == Kind::bind) || (bug_ == "rename-alone" && order.kind == Kind::rename);
+  const bool skips_approval = (bug_ == "bind-alone" && order.kind == Kind::bind) ||
+                              (bug_ == "rename-alone" && order.kind == Kind::rename) ||
+                              (bug_ == "readmit-alone" && order.kind == Kind::invite);
   if (skips_approval && login_of(order.by) != officer) request.by.role = roles::StaffRole::unassigned;
   WriteSet step(*disk_);
   auto placed = roles::place_order(step, context(), request);
@@ -266,8 +268,7 @@ bool Hospital::spend_code(Id order, Id wallet) {
   WriteSet step(*disk_);
   auto code = step.get(roles::desk_codes, roles::desk_code_locator(code_of(order)));
   if (!code || code->used_by == identity_of(wallet)) return false;
-  const Time checked = now() + (bug_ == "shorten-wait" ? 24 * hour : 0);
-  const auto readmission = roles::check_desk_code(step, *code, identity_of(wallet), people().meetings[wallet].hello, checked);
+  const auto readmission = roles::check_desk_code(step, *code, identity_of(wallet), people().meetings[wallet].hello, now());
   if (!readmission) return false;
   if (*readmission) roles::order_readmission(step, self(), **readmission, new_body(), now());
   roles::spend_desk_code(step, self(), *std::move(code), identity_of(wallet), now());

@@ -18,7 +18,7 @@ constexpr Id stranger = patient_count;  // a name that no patient has
 // Two clerks and a privacy officer. An account that is removed is made again under its login.
 constexpr Id officer = 2, login_count = 3;
 [[nodiscard]] constexpr Id login_of(Id account) { return account % login_count; }
-constexpr std::uint64_t wait_hours = 72, undo_hours = 168;
+constexpr std::uint64_t undo_hours = 168;
 
 enum class Kind : std::uint8_t { invite, erase, rename, bind, unbind, represent, doctor, pin };
 
@@ -55,10 +55,7 @@ struct Model {
     const bool is_colleague = login_of(account) != login_of(order.by) && login_of(account) != officer && !removed.contains(account);
     return is_valid(order) && is_colleague && (has_seen_objection || !order.is_objected);
   }
-  [[nodiscard]] bool may_readmit(const Order& order) const {
-    const bool has_waited = order.told && *order.told + wait_hours <= now && !order.is_objected && !order.appoints;
-    return is_valid(order) && (order.approver || has_waited);
-  }
+  [[nodiscard]] bool may_readmit(const Order& order) const { return is_valid(order) && order.approver; }
   [[nodiscard]] bool may_hide(Id record) const {
     return std::ranges::any_of(orders,
                                [&](const Order& one) { return one.record == record && is_valid(one) && now < one.made + undo_hours; });

@@ -14,13 +14,14 @@ class Story {
     const std::vector<Event> events = draw_mix();
     for (int step = 0; step < steps && report_.why.empty(); ++step) run(events[below(events.size())]);
     if (hospital_.serves(seen_.holders.at(0))) {
-      for (const Event event : {&Story::invite_again, &Story::link_an_hour_early, &Story::approve_and_link}) run(event);
+      for (const Event event : {&Story::invite_again, &Story::link_without_approval, &Story::approve_and_link}) run(event);
     }
     return std::move(report_);
   }
 
  private:
   using Event = void (Story::*)();
+  static constexpr std::uint64_t longest_pause = 96;  // hours
 
   // Each seed omits some kinds of event. Without approvals, every clerk is alone.
   std::vector<Event> draw_mix() {
@@ -67,8 +68,7 @@ class Story {
   void check_readers(const Holdings& next) {
     for (const auto& [r, wallet] : next.holders) {
       const Id first = first_holders_.emplace(r, wallet).first->second;
-      if (wallet != first)
-        report_.expect(model_.succeeds(wallet, first), "a record moves only by its keys, a second account, or a notice and the wait", r);
+      if (wallet != first) report_.expect(model_.succeeds(wallet, first), "a record moves only by its keys or with a second account", r);
     }
     for (const auto& [wallet, entry] : next.entries) {
       for (Id patient = 0; patient < patient_count; ++patient) {
@@ -220,7 +220,7 @@ class Story {
     hospital_.store_record(receiver->second);
   }
   // The node runs no timer meanwhile, as in an outage.
-  void wait() { model_.now += below(wait_hours + 24); }
+  void wait() { model_.now += below(longest_pause); }
   void mail_outage() {
     is_mail_up_ = !is_mail_up_;
     log(is_mail_up_ ? "start the mailbox host" : "stop the mailbox host");
@@ -241,8 +241,8 @@ class Story {
   void invite_again() {
     report_.expect(place({Kind::invite, accounts_[0], model_.now, seen_.holders.at(0), wallets_}), "a clerk can order a re-admission", 0);
   }
-  void link_an_hour_early() {
-    model_.now += wait_hours - 1;
+  void link_without_approval() {
+    model_.now += longest_pause;
     link_as(wallets_);
   }
   void approve_and_link() {

@@ -10,7 +10,7 @@
 namespace caduceus::sim::staff {
 
 inline constexpr auto injected_bugs =
-    std::to_array<std::string_view>({"approve-own-order", "shorten-wait", "lose-order-notice", "ignore-objection", "keep-removed-account",
+    std::to_array<std::string_view>({"approve-own-order", "readmit-alone", "lose-order-notice", "ignore-objection", "keep-removed-account",
                                      "erase-early", "forget-undo", "bind-alone", "rename-alone", "revive-orders"});
 
 // `bug` is one of injected_bugs, or empty.

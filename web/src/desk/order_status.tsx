@@ -17,7 +17,7 @@ function explanations({ state, kind, due, expires, may_approve: mayApprove }: Or
   const pending = say(mayApprove ? "yours_to_approve" : "pending_why", { time: formatTime(expires) });
   if (kind === "erasure") return [say("hidden_meanwhile"), pending, say("returns_unapproved")];
   if (kind === "doctor") return [pending, say("approver_hands_over")];
-  return due ? [pending, say("works_from", { time })] : [pending];
+  return [pending];
 }
 
 export function OrderStatus({ of }: { of: OrderRow }) {

@@ -141,8 +141,7 @@ function ErasedRecords({ hospital }: { hospital: string }) {
 
 function whatFollows({ action, outcome, due }: StaffActivityRow): string[] {
   const time = formatTime(due);
-  if (action !== "erasure")
-    return [outcome === "approved" ? say("is_approved") : due ? say("approval_or_time", { time }) : say("needs_approval")];
+  if (action !== "erasure") return [say(outcome === "approved" ? "is_approved" : "needs_approval")];
   return [say("is_hidden"), ...(outcome === "approved" ? [say("is_approved"), say("final_on", { time })] : [say("needs_approval")])];
 }
 

@@ -8,8 +8,8 @@ export const { say, tell, table } = wordsOf({
     "为保护您的病历，此邀请码须先由另一位工作人员核实。批准后本页会自动继续。",
   ],
   awaits_approval_later: [
-    "If you cannot wait, ask the front desk to print the code and tell you when it will work. Scan it again then.",
-    "如不便等候，可请服务台打印邀请码并告知生效时间，届时再扫描即可。",
+    "If you cannot wait, ask the front desk to print the code and tell you when it is approved. Scan it again then.",
+    "如不便等候，可请服务台打印邀请码并在批准后通知您，届时再扫描即可。",
   ],
   welcome: ["Welcome", "欢迎"],
   welcome_why: ["Your hospital gave you an invitation. It is all you need, and it works once.", "凭医院给您的邀请码即可开始，邀请码只能使用一次。"],

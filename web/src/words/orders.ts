@@ -43,10 +43,6 @@ export const { say, tell, table } = wordsOf({
     "The person's details or keys have changed since. If it is still needed, request it again.",
     "此人的信息或密钥已变更。如仍有需要，请重新申请。",
   ],
-  works_from: [
-    "Without approval, the code works from {time}, unless the patient objects.",
-    "如无人批准且患者未提出异议，邀请码自 {time} 起生效。",
-  ],
   approver_hands_over: ["Whoever approves it gets the invitation to hand over.", "邀请码将显示给批准人，由其转交。"],
   hidden_meanwhile: ["The record is hidden from doctors, even in an emergency.", "这份病历已对医生隐藏，急救时也无法查看。"],
   returns_unapproved: ["Without approval, it comes back.", "如无人批准，病历将恢复可见。"],

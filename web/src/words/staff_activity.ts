@@ -8,10 +8,6 @@ export const { say, tell, table } = wordsOf({
   entered_by: ["Entered by {name} · {time}", "经办人：{name} · {time}"],
   is_hidden: ["Doctors cannot read this record now, even in an emergency.", "目前医生无法查看这份病历，急救时也不能。"],
   needs_approval: ["It goes ahead only if a second member of staff approves it.", "须经另一位工作人员批准才会执行。"],
-  approval_or_time: [
-    "It goes ahead when a second member of staff approves it, or on {time} unless you object.",
-    "经另一位工作人员批准后即执行；如您未提出异议，也会在 {time} 自动生效。",
-  ],
   is_approved: [
     "A second member of staff has approved it. To stop it, contact the hospital now.",
     "另一位工作人员已批准。如要阻止，请立即联系医院。",

@@ -43,7 +43,7 @@ OrderRow order_row(const Desk& desk, const roles::Order& order) {
   row.account = order.by.account.value;
   row.made = order.made;
   row.expires = order.expires;
-  if (order.is_open()) row.due = order.due;
+  if (order.is_open() && !row.record.empty()) row.due = order.due;
   row.objected = order.objected;
   if (order.decided_by) row.decided_by = actor_in_words(desk, *order.decided_by);
   row.may_approve = order.state == roles::OrderState::pending && order.may_be_approved_by(desk.actor());
@@ -69,9 +69,7 @@ void say_order(const Desk& desk, const OrderRow& row, Report& report) {
   if (row.objected)
     line(*row.objected < row.made ? "The patient's app objected to an earlier order on {0}."_t : "The patient's app objected on {0}."_t,
          {to_text(*row.objected)});
-  if (!row.due) return;
-  line(row.record.empty() ? "Without approval or objection, the code works from {0}."_t : "It can be undone until {0}."_t,
-       {to_text(*row.due)});
+  if (row.due) line("It can be undone until {0}."_t, {to_text(*row.due)});
 }
 
 Result<std::vector<std::pair<roles::Order, Text<0, 256>>>> all_orders(Desk& desk, roles::ListOrders question) {

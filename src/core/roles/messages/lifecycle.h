@@ -116,14 +116,14 @@ struct Order {
   Time made{}, expires{};
   OrderState state = OrderState::pending;
   bool needs_approval = true;  // an invitation that needs none is kept only to end with its account
-  bool may_wait = false;  // it takes effect at `due` without approval
+  bool may_wait = false;  // unused, and set only in orders that release 0.4.0 has stored
   bool is_restored = false;  // it comes from a backup
   std::optional<Identity> namesake{};  // a linked patient whose results the number may take
   std::optional<PatientName> known_as{};  // when the order was made
   Bytes32 basis{};  // order_basis() at that time
   std::optional<std::uint64_t> notice{};  // the number of the patient's notice
   std::optional<RecordPlace> notice_place{};
-  std::optional<Time> due{};  // when a re-admission works without approval, or an approved erasure becomes final
+  std::optional<Time> due{};  // when an approved erasure becomes final; it means nothing in other orders
   std::optional<Time> objected{};
   std::optional<StaffActor> decided_by{};
 

@@ -6,19 +6,13 @@
 
 namespace caduceus {
 
-void RecordOrders::start() {
-  roles::WriteSet step = context_.step();
-  roles::extend_waits_by_downtime(step, context_.now());
-  if (!step.writes().empty()) context_.write(step, [] {});
-  sweep();
-}
+void RecordOrders::start() { sweep(); }
 
 void RecordOrders::sweep() {
   context_.after(std::chrono::seconds(5), [this] { sweep(); });
   roles::WriteSet step = context_.step();
   if (roles::order_revision(step) == 0 || roles::position_in_journal(step).is_restored) return;
   const roles::OrderContext orders = context_.order_context();
-  roles::note_node_running(step, orders.now);
   using roles::OrderList;
   for (const OrderList list : {OrderList::pending, OrderList::codes, OrderList::erasures, OrderList::closed})
     swept_[list] = roles::list_orders(step, orders, {list, swept_[list]}).next;

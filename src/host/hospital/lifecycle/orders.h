@@ -1,4 +1,4 @@
-// Serves the front desk's orders: changes that one clerk may not make alone, and that wait for approval or for the patient's objection
+// Serves the front desk's orders: changes that one clerk may not make alone, and that wait for approval
 // (core/roles/hospital/lifecycle/orders.h).
 #pragma once
 

@@ -133,8 +133,7 @@ std::string order_notice(const WriteSet& step, const Order& order) {
   constexpr Wording asks = "{0} at the hospital's front desk has requested this change:"_t;
   constexpr Wording advice =
       "If you did not ask for it, object in the app, which lists all open requests, and tell the hospital's privacy officer at once."_t;
-  Wording when = order.may_wait ? "It takes effect when a second member of staff approves it, or after 72 hours unless you object."_t
-                                : "It takes effect only if a second member of staff approves it."_t;
+  Wording when = "It takes effect only if a second member of staff approves it."_t;
   if (order.state == OrderState::approved)
     when = order.due ? "It takes effect after seven days unless you object."_t : "It is approved, and can take effect at any time."_t;
   const std::string who = one_line(order.by.full_name.value.empty() ? order.by.account.value : order.by.full_name.value);

@@ -67,53 +67,48 @@ std::optional<Identity> linked_namesake(const WriteSet& step, const Identity& pa
   return found;
 }
 
-class ApprovalRules {
+// Says whether a change is harmless, so that a clerk may make it alone.
+class HarmlessChanges {
  public:
-  ApprovalRules(const WriteSet& step, bool has_code, Time now) : step_(step), numbers_(step), has_code_(has_code), now_(now) {}
+  HarmlessChanges(const WriteSet& step, bool has_code, Time now) : step_(step), numbers_(step), has_code_(has_code), now_(now) {}
 
-  ChangeNeeds operator()(const auto& /*change*/) const { return ChangeNeeds::approval; }
+  bool operator()(const auto& /*change*/) const { return false; }
 
-  ChangeNeeds operator()(const InvitePatient& change) const {
+  bool operator()(const InvitePatient& change) const {
     const PatientName person = invited_name(step_, change);
-    if (paper_state_of(step_, change.patient)) return ChangeNeeds::approval;  // nobody could object
-    if (change.appointment && !is_for_child(*change.appointment, person)) return ChangeNeeds::approval;
-    if (!are_free(change.numbers, change.patient, person)) return ChangeNeeds::approval;
-    if (change.patient == change.newcomer || is_unclaimed(change.patient)) return ChangeNeeds::nothing;
-    // A new number waits under the newcomer, who has no name that a feed could check.
-    const auto is_held = [&](const MedicalRecordNumber& one) { return numbers_.holders_of({{one}}).contains(change.patient); };
-    return std::ranges::all_of(change.numbers.items, is_held) ? ChangeNeeds::approval_or_wait : ChangeNeeds::approval;
+    if (paper_state_of(step_, change.patient)) return false;
+    if (change.appointment && !is_for_child(*change.appointment, person)) return false;
+    if (!are_free(change.numbers, change.patient, person)) return false;
+    return change.patient == change.newcomer || is_unclaimed(change.patient);
   }
 
-  ChangeNeeds operator()(const NamePatient& change) const {
+  bool operator()(const NamePatient& change) const {
     const PatientName before = entry_name(step_, change.patient);
-    if (before == change.name) return ChangeNeeds::nothing;
-    if (!is_unclaimed(change.patient)) return ChangeNeeds::approval;
+    if (before == change.name) return true;
+    if (!is_unclaimed(change.patient)) return false;
     // The new entry must not have what a first invitation could not have had alone.
     const Identity newcomer = desk_code_for_patient(step_, change.patient).value().newcomer;
     const bool is_represented = step_.get(representations, change.patient) || step_.get(representations, newcomer);
-    if (is_represented && before.born != change.name.born) return ChangeNeeds::approval;
-    return alone_if(!has_numbers(change.patient) || is_distinct(change.patient, change.name));
+    if (is_represented && before.born != change.name.born) return false;
+    return !has_numbers(change.patient) || is_distinct(change.patient, change.name);
   }
 
-  ChangeNeeds operator()(const BindNumber& change) const {
-    return alone_if(are_free({{change.number}}, change.patient, entry_name(step_, change.patient)));
-  }
+  bool operator()(const BindNumber& change) const { return are_free({{change.number}}, change.patient, entry_name(step_, change.patient)); }
 
-  ChangeNeeds operator()(const RecordDeath& change) const { return alone_if(change.day.value.empty()); }
+  bool operator()(const RecordDeath& change) const { return change.day.value.empty(); }
 
-  ChangeNeeds operator()(const UnbindNumber& change) const { return alone_if(is_unclaimed(change.patient)); }
+  bool operator()(const UnbindNumber& change) const { return is_unclaimed(change.patient); }
 
-  ChangeNeeds operator()(const SetRepresentative& change) const {
+  bool operator()(const SetRepresentative& change) const {
     const PatientName person = entry_name(step_, change.patient);
-    if (change.appointment && !is_for_child(*change.appointment, person)) return ChangeNeeds::approval;
-    if (is_unclaimed(change.patient)) return ChangeNeeds::nothing;
+    if (change.appointment && !is_for_child(*change.appointment, person)) return false;
+    if (is_unclaimed(change.patient)) return true;
     // An earlier end would lock the family out, and a further entry could revive keys that have ended.
-    return alone_if(change.appointment && change.appointment->ends_at_majority && change.appointment->until == majority_of(person) &&
-                    !step_.get(representations, change.patient));
+    return change.appointment && change.appointment->ends_at_majority && change.appointment->until == majority_of(person) &&
+           !step_.get(representations, change.patient);
   }
 
  private:
-  static ChangeNeeds alone_if(bool is_harmless) { return is_harmless ? ChangeNeeds::nothing : ChangeNeeds::approval; }
   static Time majority_of(const PatientName& person) { return day_of_majority(person.born.value, 18).value_or(Time(0)); }
 
   [[nodiscard]] bool is_for_child(const Appointment& appointment, const PatientName& person) const {
@@ -207,8 +202,8 @@ Checked<Identity> subject_of_change(const WriteSet& step, const OrderedChange& c
       change);
 }
 
-ChangeNeeds needs_of_change(const WriteSet& step, const OrderedChange& change, bool has_code, Time now) {
-  return std::visit(ApprovalRules(step, has_code, now), change);
+bool needs_approval(const WriteSet& step, const OrderedChange& change, bool has_code, Time now) {
+  return !std::visit(HarmlessChanges(step, has_code, now), change);
 }
 
 std::optional<Identity> namesake_at_risk(const WriteSet& step, const OrderedChange& change) {

@@ -6,12 +6,10 @@
 
 namespace caduceus::roles {
 
-enum class ChangeNeeds : Byte { nothing, approval_or_wait, approval };
-
 // Returns the patient or doctor whom the change is about. Errors: Reject::record_unknown.
 [[nodiscard]] Checked<Identity> subject_of_change(const WriteSet& step, const OrderedChange& change);
 // `has_code`: the clerk made the patient's valid code, and so could use it anyway.
-[[nodiscard]] ChangeNeeds needs_of_change(const WriteSet& step, const OrderedChange& change, bool has_code, Time now);
+[[nodiscard]] bool needs_approval(const WriteSet& step, const OrderedChange& change, bool has_code, Time now);
 // Returns a linked patient for whom the hospital's feeds could take the entry that gets or has a number. A linked entry's
 // own re-admission or new name has none, since its own patient must be told.
 [[nodiscard]] std::optional<Identity> namesake_at_risk(const WriteSet& step, const OrderedChange& change);

@@ -5,7 +5,6 @@
 #include "core/roles/hospital/lifecycle/order_texts.h"
 #include "core/roles/hospital/lifecycle/ordered_changes.h"
 #include "core/roles/hospital/lifecycle/paper_orders.h"
-#include "core/roles/hospital/mail/notices.h"
 #include "core/roles/hospital/patients/invitations.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/patients/paper_entries.h"
@@ -24,7 +23,6 @@ constexpr Table<std::pair<Identity, OrderId>, Byte> orders_by_person{hospital_ta
 constexpr OrderId ordered_code_mark = 0;  // in that table, for good: this newcomer's code was made by an order
 constexpr Table<Text<0, 64>, std::uint32_t> pending_order_counts{hospital_table::pending_order_counts};  // by login
 constexpr Table<Byte, std::uint64_t> order_changes{hospital_table::order_changes};  // the revision, under 0
-constexpr Byte last_running_key = 1;  // of that table: when the node was last known to run
 
 constexpr std::uint64_t doctor_code_watch = 2 * order_life;  // outlasts a token that is made later
 
@@ -106,8 +104,6 @@ bool can_be_told(const WriteSet& step, const Identity& patient, Time now) {
          !is_shut_out(step, patient, now) && !paper_state_of(step, patient);
 }
 
-bool is_notice_undelivered(const WriteSet& step, const Order& order) { return order.notice && step.get(notices, *order.notice); }
-
 void log_order(WriteSet& step, const Order& order, const std::string& action, Time now) {
   if (order.needs_approval)
     log_node_action(step, action, order.told(), now,
@@ -148,19 +144,11 @@ OrderState present_order_state(const WriteSet& step, const OrderContext& context
 }
 
 void settle_order(WriteSet& step, const OrderContext& context, Order& order) {
-  constexpr std::uint64_t slack = 60'000;  // ms
   if (!order.is_open()) {
     if (order.made + closed_order_stay <= context.now) forget_order(step, order.id);
   } else if (const OrderState state = present_order_state(step, context, order); state != order.state) {
     log_order_end(step, order, state, context.now);
     close_order(step, order, state, context.now);
-  } else if (order.may_wait && order.due > context.now && !can_be_told(step, order.subject, context.now)) {
-    order.may_wait = false;  // nobody can object any more
-    order.due.reset();
-    store_order(step, order);
-  } else if (order.may_wait && order.due && *order.due + slack < context.now + readmission_wait && is_notice_undelivered(step, order)) {
-    order.due = context.now + readmission_wait;
-    store_order(step, order);
   }
 }
 
@@ -182,14 +170,14 @@ Checked<Order> paper_order_for(WriteSet& step, const OrderContext& context, cons
 }
 
 // Returns a request's order as it begins. `others` are the indexed orders about the same person.
-Order new_order(const WriteSet& step, const PlaceOrder& request, const Identity& subject, ChangeNeeds needs, std::span<const Order> others,
+Order new_order(const WriteSet& step, const PlaceOrder& request, const Identity& subject, bool waits, std::span<const Order> others,
                 Time now) {
   Order order{std::max(now.value() << 8U, order_revision(step) + 1), request.by, request.change, subject, now, now + order_life};
-  order.needs_approval = needs != ChangeNeeds::nothing;
+  order.needs_approval = waits;
   order.state = order.needs_approval ? OrderState::pending : OrderState::approved;
   order.known_as = step.get(names_of_patients, subject);
   if (const auto* const paper = std::get_if<EnrolOnPaper>(&order.change); paper != nullptr && paper->name) order.known_as = paper->name;
-  if (needs == ChangeNeeds::approval) order.namesake = namesake_at_risk(step, order.change);
+  if (waits) order.namesake = namesake_at_risk(step, order.change);
   order.basis = order_basis(step, order);
   if (const auto* const invitation = std::get_if<InvitePatient>(&order.change)) order.expires = invitation->expires;
   if (std::holds_alternative<InviteDoctor>(order.change) && !order.needs_approval) order.expires = now + doctor_code_watch;
@@ -198,12 +186,11 @@ Order new_order(const WriteSet& step, const PlaceOrder& request, const Identity&
     order.state = OrderState::approved;
     order.decided_by = request.by;
   }
-  // Otherwise a clerk could repeat the order until the patient misses a notice.
+  // Otherwise a clerk could hide an objection from the approver by repeating the order.
   for (const Order& other : others) {
     if (is_objected_readmission(other) && *other.objected + closed_order_stay > now && order_kind(order.change) == OrderKind::readmission)
       order.objected = std::max(order.objected, other.objected);
   }
-  order.may_wait = needs == ChangeNeeds::approval_or_wait && !order.objected;
   return order;
 }
 
@@ -234,18 +221,15 @@ Checked<OrderOutcome> place_order(WriteSet& step, const OrderContext& context, c
 
   const bool is_immediate = request.by.acts_alone() && !std::holds_alternative<EraseRecord>(request.change) &&
                             !std::holds_alternative<EnrolOnPaper>(request.change);
-  const ChangeNeeds needs = is_immediate
-                                ? ChangeNeeds::nothing
-                                : needs_of_change(step, request.change, has_valid_code_for(step, request.by, subject), context.now);
-  if (needs != ChangeNeeds::nothing && pending_orders_by(step, request.by) >= most_pending_orders) return reject(Reject::order_limit);
+  const bool waits = !is_immediate && needs_approval(step, request.change, has_valid_code_for(step, request.by, subject), context.now);
+  if (waits && pending_orders_by(step, request.by) >= most_pending_orders) return reject(Reject::order_limit);
   const PendingTables tables(step);
   WriteSet begun(tables);
   TRY_VOID(begin_change(begun, context, request));
-  // What comes with a code that may work after the wait is harmless by itself.
-  TRY(NumberChange made, try_change(begun, context, request.change, needs != ChangeNeeds::approval));
+  TRY(NumberChange made, try_change(begun, context, request.change, !waits));
   if (!made) return OrderOutcome{std::nullopt, std::move(made)};
   step.add(begun);
-  const Order order = new_order(step, request, subject, needs, others, context.now);
+  const Order order = new_order(step, request, subject, waits, others, context.now);
   if (const auto* const invitation = std::get_if<InvitePatient>(&order.change))
     step.put(orders_by_person, {invitation->newcomer, ordered_code_mark}, Byte{0});
   if (progress_of_change(step, context, order) != OrderState::done) store_order(step, order);
@@ -265,7 +249,6 @@ void give_order_notice(WriteSet& step, const OrderContext& context, Order& order
   order.notice = counts_of(step).next_notice;
   order.notice_place = RecordPlace{next_batch(step, order.told()), 1};
   give_desk_notice(step, context.hospital, order.told(), order_notice_title, notice, NotificationKind::order, context.now);
-  if (order.may_wait) order.due = context.now + readmission_wait;
   store_order(step, order);
 }
 
@@ -275,9 +258,8 @@ Checked<OrderOutcome> approve_order(WriteSet& step, const OrderContext& context,
   if (order.state != OrderState::pending) return reject(Reject::order_closed);
   if (!order.may_be_approved_by(request.by)) return reject(Reject::order_own);
   if (order.objected && !request.has_seen_objection) return reject(Reject::order_objected);
-  TRY(NumberChange made, order.may_wait ? Checked<NumberChange>() : try_change(step, context, order.change, true));
+  TRY(NumberChange made, try_change(step, context, order.change, true));
   if (!made) return OrderOutcome{order, std::move(made)};
-  if (std::exchange(order.may_wait, false)) order.due.reset();
   if (std::holds_alternative<InviteDoctor>(order.change)) order.expires = context.now + doctor_code_watch;
   order.decided_by = request.by;
   order.state = OrderState::approved;
@@ -392,10 +374,6 @@ Checked<void> object_to_order(WriteSet& step, const Identity& patient, OrderId i
     order->state = OrderState::pending;
     order->decided_by.reset();
   }
-  if (std::exchange(order->may_wait, false)) {
-    order->due.reset();
-    if (has_begun_readmission(step, newcomer_of_order(*order))) close_order(step, *order, OrderState::cancelled, now);
-  }
   store_order(step, *order);
   return {};
 }
@@ -420,8 +398,7 @@ Checked<void> check_order_of_code(const WriteSet& step, const DeskCode& code, co
     return reject(Reject::token_expired);
   // The patient may have used the code after the backup, and the clerk has seen it.
   if (order->is_restored && user != code.newcomer) return reject(Reject::token_expired);
-  const bool has_waited = order->may_wait && order->due && *order->due <= now && !is_notice_undelivered(step, *order);
-  return order->state == OrderState::approved || has_waited ? Checked<void>() : reject(Reject::order_pending);
+  return order->state == OrderState::approved ? Checked<void>() : reject(Reject::order_pending);
 }
 
 std::vector<EraseRecord> due_erasures(WriteSet& step, const OrderContext& context) {
@@ -431,24 +408,6 @@ std::vector<EraseRecord> due_erasures(WriteSet& step, const OrderContext& contex
     if (is_final_erasure(order, context.now)) due.push_back(std::get<EraseRecord>(order.change));
   }
   return due;
-}
-
-void note_node_running(WriteSet& step, Time now) {
-  constexpr std::uint64_t minute = 60'000;
-  const Time noted(step.get(order_changes, last_running_key).value_or(0));
-  if (distance(noted, now) >= minute && step.has_under(order_lists, encode(OrderList::pending)))
-    step.put(order_changes, last_running_key, now.value());
-}
-
-void extend_waits_by_downtime(WriteSet& step, Time now) {
-  const Time noted(step.get(order_changes, last_running_key).value_or(0));
-  for (Order& order : indexed_orders(step, order_lists, OrderList::pending)) {
-    const Time stopped = std::max(noted, order.made);
-    if (!order.may_wait || order.due <= stopped || now <= stopped) continue;
-    order.due = *order.due + distance(stopped, now);
-    store_order(step, order);
-    step.put(order_changes, last_running_key, now.value());
-  }
 }
 
 void cancel_restored_orders(WriteSet& step, Time now) {

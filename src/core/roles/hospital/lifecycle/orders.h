@@ -8,10 +8,9 @@
 
 namespace caduceus::roles {
 
-constexpr std::uint64_t readmission_wait = 72 * std::uint64_t{3'600'000};  // ms
-constexpr std::uint64_t order_life = 7 * std::uint64_t{86'400'000};  // also the time in which an erasure can be undone
+constexpr std::uint64_t order_life = 7 * std::uint64_t{86'400'000};  // ms; also the time in which an erasure can be undone
 constexpr std::uint64_t closed_order_stay = 30 * std::uint64_t{86'400'000};  // from when it was made
-// Of one account, which could otherwise hide all records, or re-admit so many patients that some miss the notice.
+// Of one account, which could otherwise hide all records.
 constexpr std::uint32_t most_pending_orders = 50;
 
 struct OrderContext {
@@ -26,7 +25,7 @@ struct OrderContext {
 [[nodiscard]] Checked<OrderOutcome> place_order(WriteSet& step, const OrderContext& context, const PlaceOrder& request);
 // Says whether the step that placed this order must also give_order_notice().
 [[nodiscard]] bool needs_notice(const WriteSet& step, const Order& order);
-// Tells the patient by a record with the bytes of order_notice(). Only this starts a re-admission's wait.
+// Tells the patient by a record with the bytes of order_notice().
 void give_order_notice(WriteSet& step, const OrderContext& context, Order& order, const UploadedRecord& notice);
 
 // Errors: Reject::order_unknown, order_closed, order_own, order_objected, caller_other, and those of the change.
@@ -56,10 +55,6 @@ void settle_orders_of(WriteSet& step, const OrderContext& context, const Identit
 
 // Returns the oldest erasures that are approved and can no longer be undone. An order ends once its record has a receipt.
 [[nodiscard]] std::vector<EraseRecord> due_erasures(WriteSet& step, const OrderContext& context);
-
-// Nobody can object while the node is down. It calls the first every few seconds, and the second before it serves.
-void note_node_running(WriteSet& step, Time now);
-void extend_waits_by_downtime(WriteSet& step, Time now);
 
 // Cancels the orders whose cancellation, or an objection to which, a restore may have lost.
 void cancel_restored_orders(WriteSet& step, Time now);

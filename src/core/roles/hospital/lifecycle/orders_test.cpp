@@ -53,7 +53,7 @@ struct OrdersTest : testing::Test, HospitalTables {
     if (needs_notice(view, *outcome.order)) {
       give_order_notice(view, context, *outcome.order, {rng.bytes<32>(), rng.bytes<32>(), 100});
       EXPECT_EQ(view.get(announced_notices, *outcome.order->notice), NotificationKind::order);
-      if (is_mailbox_up) view.erase(notices, *outcome.order->notice);
+      view.erase(notices, *outcome.order->notice);
     }
     return outcome.order->id;
   }
@@ -73,7 +73,6 @@ struct OrdersTest : testing::Test, HospitalTables {
 
   WriteSet view{tables};
   std::string removed = "nobody";
-  bool is_mailbox_up = true;
   OrderContext context{hospital.signing.identity, now, [this](const StaffActor& one) { return one.account.value != removed; },
                        [](const Identity& /*who*/) { return false; }};
   const StaffActor colin = clerk("colin"), mei = clerk("mei");
@@ -107,30 +106,37 @@ TEST_F(OrdersTest, AnAccountsCodeIsRefusedWithoutItsOrder) {
   EXPECT_TRUE(usable(own)) << "the command line's codes have no order";
 }
 
-TEST_F(OrdersTest, TheWaitCountsFromTheNoticesDelivery) {
-  is_mailbox_up = false;
+TEST_F(OrdersTest, NoCodeWorksByWaiting) {
   const InvitePatient code = again(ann);
   const OrderId id = place(colin, code);
-  pass(readmission_wait);
-  EXPECT_EQ(usable(code), reject(Reject::order_pending));
-  view.erase(notices, shown(id).notice.value());
-  pass(readmission_wait - 1);
+  EXPECT_FALSE(shown(id).due);
+  pass(order_life - 1);
   EXPECT_EQ(usable(code), reject(Reject::order_pending));
   pass(1);
-  EXPECT_TRUE(usable(code));
-  pass(order_life);
+  EXPECT_EQ(usable(code), reject(Reject::token_expired));
   EXPECT_EQ(shown(id).state, OrderState::expired);
 }
 
-TEST_F(OrdersTest, AnObjectionStopsOnlyTheWaitAlsoOfARepeatedOrder) {
+TEST_F(OrdersTest, AWaitThatAnEarlierReleaseBeganGivesNothing) {
+  const InvitePatient code = again(ann);
+  Order order = shown(place(colin, code));
+  order.may_wait = true;
+  order.due = now + 1;
+  view.put(Table<OrderId, Order>{hospital_table::orders}, order.id, order);
+  pass(order_life - 1);
+  EXPECT_EQ(usable(code), reject(Reject::order_pending));
+  EXPECT_TRUE(approve(mei, order.id));
+  EXPECT_TRUE(usable(code));
+}
+
+TEST_F(OrdersTest, TheApproverMustSeeAnObjectionAlsoToAnEarlierOrder) {
   const InvitePatient code = again(ann), next = again(ann);
   const OrderId id = place(colin, code);
   EXPECT_EQ(object_to_order(view, somebody(), id, now), reject(Reject::order_unknown));
   EXPECT_TRUE(object_to_order(view, ann, id, now));
-  pass(readmission_wait);
+  pass(1000);
   EXPECT_EQ(usable(code), reject(Reject::order_pending));
   const OrderId repeated = place(colin, next);
-  pass(readmission_wait);
   EXPECT_EQ(usable(next), reject(Reject::order_pending));
   EXPECT_EQ(approve(mei, repeated), reject(Reject::order_objected));
   EXPECT_TRUE(shown(repeated).objected == now && object_to_order(view, ann, repeated, context.now));
@@ -143,18 +149,13 @@ TEST_F(OrdersTest, AnObjectionStopsOnlyTheWaitAlsoOfARepeatedOrder) {
   EXPECT_FALSE(shown(place(colin, again(next.newcomer))).objected) << "the old phone does not speak for the new one";
 }
 
-TEST_F(OrdersTest, NoWaitBringsAnAdultsRepresentativeOrPassesUnnoticed) {
+TEST_F(OrdersTest, AReadmissionsRepresentativeIsRecordedOnlyByTheApproval) {
   InvitePatient with_carer = again(ann);
   with_carer.appointment = parent;
-  EXPECT_FALSE(shown(place(colin, with_carer)).due);
+  const OrderId id = place(colin, with_carer);
   EXPECT_FALSE(view.get(representations, with_carer.newcomer));
-  const OrderId begun = place(colin, again(ann));
-  view.put(ended_agreements, ann, Byte{1});
-  EXPECT_FALSE(shown(begun).due);
-  const InvitePatient unnoticed = again(ann);
-  place(colin, unnoticed);
-  pass(readmission_wait);
-  EXPECT_EQ(usable(unnoticed), reject(Reject::order_pending));
+  EXPECT_TRUE(approve(mei, id));
+  EXPECT_TRUE(view.get(representations, with_carer.newcomer));
 }
 
 TEST_F(OrdersTest, ANumberMovesOnlyByTwoApprovals) {
@@ -196,7 +197,6 @@ TEST_F(OrdersTest, AReadmissionsNewNumberNeedsApprovalAndGoesToNobodyElse) {
   code.numbers.items.push_back(mrn("N"));
   const OrderId id = place(colin, code);
   EXPECT_TRUE(NumberTable(view).holders_of(code.numbers).empty());
-  pass(readmission_wait);
   EXPECT_EQ(usable(code), reject(Reject::order_pending));
   EXPECT_TRUE(approve(mei, id));
   EXPECT_TRUE(NumberTable(view).holders_of(code.numbers).contains(code.newcomer));
@@ -215,19 +215,6 @@ TEST_F(OrdersTest, AMemberWithoutABirthDateIsANamesakeByNameAlone) {
   while (!build_search_index(view, rng)) {
   }
   EXPECT_EQ(shown(place(colin, first(anns_name, "N"))).told(), ann);
-}
-
-TEST_F(OrdersTest, TheWaitStandsStillWhileTheNodeIsDown) {
-  const InvitePatient code = again(ann);
-  place(colin, code);
-  pass(readmission_wait / 2);
-  note_node_running(view, context.now);
-  pass(readmission_wait);
-  for (int start = 0; start < 2; ++start) extend_waits_by_downtime(view, context.now);
-  pass(readmission_wait / 2 - 1);
-  EXPECT_EQ(usable(code), reject(Reject::order_pending));
-  pass(1);
-  EXPECT_TRUE(usable(code));
 }
 
 TEST_F(OrdersTest, ANumberKeepsTheWordOrderUnderWhichItWasChecked) {
@@ -281,7 +268,6 @@ TEST_F(OrdersTest, OrdersDoNotCombine) {
   EXPECT_FALSE(waits(BindNumber{ann, mrn("B")}));
   EXPECT_EQ(approve(mei, removal), reject(Reject::order_closed));
   EXPECT_TRUE(approve(mei, place(colin, NamePatient{ann, toms_name})));
-  pass(readmission_wait);
   EXPECT_EQ(usable(code), reject(Reject::token_expired));
   EXPECT_EQ(shown(readmission).state, OrderState::outdated);
 }
@@ -349,7 +335,6 @@ TEST_F(OrdersTest, ARestoreRevivesNothing) {
   place(colin, tom);
   EXPECT_TRUE(approve(mei, place(colin, erasure())));
   cancel_restored_orders(view, now);
-  pass(readmission_wait);
   EXPECT_EQ(usable(code), reject(Reject::token_expired));
   EXPECT_FALSE(is_hidden(view, erasure().htxm));
   EXPECT_TRUE(usable(tom));

@@ -30,7 +30,7 @@ std::vector<StaffActivity> open_order_rows(const WriteSet& step, const Identity&
     StaffActivity& row = rows.emplace_back(activity_row(order.made, order.by, "order", order_kind_name(order_kind(order.change)),
                                                         order.state == OrderState::approved ? "approved" : waiting));
     row.order.value = to_hex(encode(order.id));
-    row.due = order.due.value_or(Time());
+    if (erasure != nullptr) row.due = order.due.value_or(Time());
     const auto record = erasure == nullptr ? std::nullopt : step.get(held_records, erasure->htxm);
     if (record && record->patient == patient) row.record = record->place;
     const std::string title = record && !record->title.value.empty() ? record->title.value + ": " : "";

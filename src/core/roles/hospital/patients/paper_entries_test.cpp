@@ -99,7 +99,7 @@ struct PaperOrders : testing::Test, HospitalTables {
 TEST_F(PaperOrders, NeedASecondAccountAndNeverMature) {
   for (const EnrolOnPaper& change : {new_person(), EnrolOnPaper{ann, {"passport"}}}) {
     const OrderId id = place(change).id;
-    context.now = context.now + readmission_wait;
+    context.now = context.now + (order_life / 2);
     EXPECT_EQ(attempt(colin, id), reject(Reject::order_pending));
     EXPECT_EQ(approve_order(view, context, {colin, id}).error(), Reject::order_own);
     EXPECT_TRUE(approve_order(view, context, {mei, id}));
@@ -138,7 +138,7 @@ TEST_F(PaperOrders, TheKeysGetNothingAndAPhoneNeedsApproval) {
   const OrderId spare = approved({on_paper, {"card lost"}});
   keys = somebody();
   const Order phone = place(InvitePatient{keys, on_paper, {"passport"}, now + order_life});
-  EXPECT_FALSE(phone.may_wait || needs_notice(view, phone));
+  EXPECT_FALSE(needs_notice(view, phone));
   EXPECT_TRUE(approve_order(view, context, {mei, phone.id}));
   link();
   EXPECT_FALSE(paper_state_of(view, keys) || paper_state_of(view, on_paper));
