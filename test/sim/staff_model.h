@@ -56,7 +56,7 @@ struct Model {
     return is_valid(order) && is_colleague && (has_seen_objection || !order.is_objected);
   }
   [[nodiscard]] bool may_readmit(const Order& order) const { return is_valid(order) && order.approver; }
-  [[nodiscard]] bool may_hide(Id record) const {
+  [[nodiscard]] bool must_hide(Id record) const {
     return std::ranges::any_of(orders,
                                [&](const Order& one) { return one.record == record && is_valid(one) && now < one.made + undo_hours; });
   }

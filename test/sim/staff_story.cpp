@@ -62,7 +62,8 @@ class Story {
       if (model_.must_destroy(r)) destroyed_.insert(r);
       if (destroyed_.contains(r) || held.destroyed.contains(r))
         report_.expect(destroyed_.contains(r) && held.destroyed.contains(r), "two accounts and seven days destroy, and nothing else", r);
-      if (held.hidden.contains(r)) report_.expect(model_.may_hide(r), "a record is hidden only while its erasure is pending", r);
+      if (held.hidden.contains(r) || model_.must_hide(r))
+        report_.expect(held.hidden.contains(r) && model_.must_hide(r), "a record is hidden while its erasure is pending, and only then", r);
     }
   }
   void check_readers(const Holdings& next) {

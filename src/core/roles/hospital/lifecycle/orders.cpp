@@ -140,7 +140,9 @@ OrderState present_order_state(const WriteSet& step, const OrderContext& context
   if (has_begun_readmission(step, newcomer_of_order(order)) && order_kind(order.change) == OrderKind::readmission) return order.state;
   const Time end = order.expires + (may_finish_late(order) ? expired_invitation_stay : 0);
   if (end <= context.now && list_of_order(order) != OrderList::erasures) return OrderState::expired;
-  return order.state == OrderState::pending && order.basis != order_basis(step, order) ? OrderState::outdated : order.state;
+  // An erasure is about one record, whatever becomes of its patient's entry.
+  if (order.state != OrderState::pending || is_erasure_order(order)) return order.state;
+  return order.basis == order_basis(step, order) ? order.state : OrderState::outdated;
 }
 
 void settle_order(WriteSet& step, const OrderContext& context, Order& order) {
@@ -349,7 +351,7 @@ std::uint64_t order_revision(const WriteSet& step) { return step.get(order_chang
 std::vector<Order> open_orders_of(const WriteSet& step, const Identity& patient) {
   std::vector<Order> all = indexed_orders(step, orders_by_person, patient);
   std::erase_if(all, [&](const Order& one) { return one.told() != patient; });
-  // An approved erasure outlasts the patient's keys.
+  // An erasure outlasts the patient's keys.
   for (const EarlierName& earlier : earlier_names_of(step, patient)) {
     if (earlier.is_moved)
       std::ranges::copy_if(indexed_orders(step, orders_by_person, earlier.name), std::back_inserter(all), is_erasure_order);

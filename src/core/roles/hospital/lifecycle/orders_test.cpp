@@ -318,6 +318,19 @@ TEST_F(OrdersTest, AnErasureNeedsApprovalAndSevenDays) {
   EXPECT_FALSE(cancel_order(view, context, {mei, id}));
 }
 
+TEST_F(OrdersTest, AnErasureOutlastsOtherOrdersAndNewKeys) {
+  const EraseRecord change = erasure();
+  const OrderId id = place(colin, change);
+  EXPECT_TRUE(approve(mei, place(colin, NamePatient{ann, toms_name})));
+  EXPECT_TRUE(approve(mei, place(colin, SetRepresentative{ann, parent})));
+  record_move(view, {ann, somebody()}, now);
+  EXPECT_EQ(shown(id).state, OrderState::pending);
+  EXPECT_TRUE(is_hidden(view, change.htxm));
+  EXPECT_TRUE(approve(mei, id));
+  pass(order_life);
+  EXPECT_EQ(due_erasures(view, context).at(0).htxm, change.htxm);
+}
+
 TEST_F(OrdersTest, AnObjectionTakesAnErasuresApprovalAway) {
   const OrderId id = place({{"old"}, StaffRole::unassigned}, erasure());
   EXPECT_EQ(shown(id).state, OrderState::approved);
