@@ -428,6 +428,11 @@ export const table: Record<string, Text> = {
     "the records are registered under {0}, but the new id under {1}: check that they are the same person",
     "病历登记在{0}名下，新身份却登记为{1}：请核实是否为同一个人",
   ],
+  "A restore has cancelled the erasure of these records, so doctors can read them again: {0}. Where it still applies, order it again with caduceus hospital erase --record":
+    [
+      "A restore from a backup has cancelled the erasure of these records, so doctors can read them again: {0}. Ask the operator to order those that still apply again.",
+      "从备份恢复后，以下病历的删除申请已被取消，医生又可以查看：{0}。如仍需删除，请联系运维人员重新申请。",
+    ],
   "--number needs --known-as or --patient": ["enter the patient's name with the number", "填写病历号时请同时填写患者姓名"],
 
   // The console's warnings. Their commands are in the technical details.

@@ -8,6 +8,7 @@
 #include "client/network/sup_client.h"
 #include "client/operation/command.h"
 #include "core/clinical/text/dates.h"
+#include "core/roles/hospital/lifecycle/orders.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
 #include "core/roles/hospital/restore/repeated_erasures.h"
 #include "host/hospital/lifecycle/migrations.h"
@@ -46,11 +47,28 @@ Result<Time> read_journal_elsewhere(const MemberOptions& options, const MemberSe
   }
 }
 
-Result<void> list_restored_erasures(const MemberOptions& options, const MemberSecrets& member, Report& report) {
-  SystemRandom random;
-  TRY(const auto records, store::open_rocks_store(HospitalFolder(options.directory).records(), RecordContext::columns));
-  const SealedTables tables(*records, RecordContext::tables_column, member.table_key(), random);
-  roles::WriteSet trial(tables);
+void add_cancelled_erasures(const MemberOptions& options, roles::WriteSet& trial, Report& report) {
+  nlohmann::json list = nlohmann::json::array();
+  std::vector<std::vector<std::string>> rows;
+  roles::ListCancelledErasures request;
+  for (bool is_all = false; !is_all; is_all = request.cursor.value.empty()) {
+    const auto page = roles::list_cancelled_erasures(trial, request, wall_clock());
+    for (const roles::CancelledErasure& one : page.rows.items) {
+      // A record that is newer than the backup returns when its author sends it again.
+      const auto record = trial.get(roles::held_records, one.htxm);
+      const std::string patient = record ? to_string(record->patient) : "", place = record ? place_name(record->place) : "";
+      list.push_back({{"htxm", to_hex(one.htxm)}, {"patient", patient}, {"place", place}, {"time", one.ordered.value()}});
+      rows.push_back({to_text(one.ordered), patient, place, to_hex(one.htxm)});
+    }
+    request.cursor = page.next;
+  }
+  report.add({"cancelled_erasures", "", std::move(list)});
+  if (rows.empty()) return;
+  report.say(options.say("The restore has cancelled these erasures. Order those that still apply again with caduceus hospital erase:"_t))
+      .say_in_columns(rows);
+}
+
+Result<void> add_repeated_erasures(const MemberOptions& options, const MemberSecrets& member, roles::WriteSet& trial, Report& report) {
   TRY(const Time as_of, read_journal_elsewhere(options, member, trial));
   // The node would do this, too, but only after it has opened its ports.
   TRY_VOID(delete_ended_credentials(trial, {options.directory, options.directory / restored_doctors_folder}));
@@ -79,6 +97,17 @@ Result<void> list_restored_erasures(const MemberOptions& options, const MemberSe
     report.say(
         options.say("To choose which erasures are not repeated, run caduceus hospital reject-erasures before you start the node."_t));
   return {};
+}
+
+Result<void> list_restored_erasures(const MemberOptions& options, const MemberSecrets& member, Report& report) {
+  SystemRandom random;
+  TRY(const auto records, store::open_rocks_store(HospitalFolder(options.directory).records(), RecordContext::columns));
+  const SealedTables tables(*records, RecordContext::tables_column, member.table_key(), random);
+  roles::WriteSet trial(tables);
+  Result<void> repeated = add_repeated_erasures(options, member, trial, report);
+  // Without the journal, this list has the backup's own orders.
+  add_cancelled_erasures(options, trial, report);
+  return repeated;
 }
 
 struct RejectErasuresOptions : MemberOptions {

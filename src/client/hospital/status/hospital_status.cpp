@@ -12,6 +12,7 @@
 #include "client/hospital/members/seat_changes.h"
 #include "client/hospital/session/desk.h"
 #include "client/hospital/session/lost_periods.h"
+#include "client/hospital/session/own_node.h"
 #include "client/hospital/session/record_search.h"
 #include "client/hospital/status/excerpt_status.h"
 #include "client/hospital/status/feed_counts.h"
@@ -324,6 +325,17 @@ JournalRow check_journal(const Desk& desk, const HospitalConfig& config, const H
   return {is_down ? "down" : "up", config.journal->name()};
 }
 
+void add_erasure_warning(Desk& desk, std::vector<Message>& warnings) {
+  constexpr std::size_t shown_digits = 16;
+  const auto cancelled = list_rows(desk, roles::ListCancelledErasures{});
+  if (!cancelled || cancelled->empty()) return;
+  std::string records;
+  for (const roles::CancelledErasure& one : *cancelled) records += (records.empty() ? "" : ", ") + to_hex(one.htxm).substr(0, shown_digits);
+  warnings.push_back(Message(
+      "A restore has cancelled the erasure of these records, so doctors can read them again: {0}. Where it still applies, order it again with caduceus hospital erase --record"_t,
+      {records}));
+}
+
 Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto node, desk.ask(roles::AskRecordStatus{}));
   TRY(const HospitalConfig config, desk.folder().config());
@@ -359,6 +371,7 @@ Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
             {one.hospital.name.value, std::to_string(one.names), to_text(one.raised)}));
   }
   add_storage_warnings(desk, warnings);
+  add_erasure_warning(desk, warnings);
   if (auto one = certificate_warning(desk.folder().path())) warnings.push_back(*std::move(one));
   std::ranges::move(staff_warnings(desk.folder().path()), std::back_inserter(warnings));
   std::ifstream failures(desk.folder().path() / notification_failures_note);

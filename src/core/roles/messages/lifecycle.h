@@ -203,6 +203,21 @@ struct ListOrders {
   static auto fields(auto& self, auto visit) { return visit(self.list, self.first); }
 };
 
+struct CancelledErasure {
+  TransactionHash htxm{};
+  Time ordered{};
+  Time cancelled{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.htxm, self.ordered, self.cancelled); }
+};
+
+// Lists the erasures that a restore has cancelled, and that nobody has ordered again.
+struct ListCancelledErasures {
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
+};
+
 // Begins to carry out an approved enrolment on paper. Only its maker or its approver may.
 struct BeginPaperAttempt {
   StaffActor by;

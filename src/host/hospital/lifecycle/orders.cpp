@@ -5,6 +5,17 @@
 #include "core/roles/hospital/patients/paper_entries.h"
 
 namespace caduceus {
+namespace {
+
+// Says whether the step has queued an ending after `queued_before` that its answer has to wait for.
+bool has_awaited_ending(const roles::WriteSet& step, std::uint64_t queued_before) {
+  for (std::uint64_t number = roles::position_in_journal(step).queued; number > queued_before; --number) {
+    if (!std::holds_alternative<roles::ErasureOrdered>(step.get(roles::queued_endings, number).value())) return true;
+  }
+  return false;
+}
+
+}  // namespace
 
 void RecordOrders::start() { sweep(); }
 
@@ -23,7 +34,7 @@ template <class Answer>
 void RecordOrders::finish(const RecordCall& call, const roles::WriteSet& step, const Checked<Answer>& answer) {
   if (!answer) return context_.refuse(call, answer.error());
   const roles::RecordResponse given = roles::response_with(*answer);
-  const bool has_ending = roles::position_in_journal(step).queued != roles::position_in_journal(context_.step()).queued;
+  const bool has_ending = has_awaited_ending(step, roles::position_in_journal(context_.step()).queued);
   if (has_ending && !std::is_same_v<Answer, roles::OrderPage>) {
     endings_.acknowledge(call, step, given);
   } else {

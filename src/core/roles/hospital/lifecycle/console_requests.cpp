@@ -49,6 +49,12 @@ Checked<ConsolePage<PendingInvitation>> handle(const RequestContext& context, co
   return page;
 }
 
+Checked<ConsolePage<CancelledErasure>> handle(const RequestContext& context, const ListCancelledErasures& request) {
+  // The rest of the journal may show that an erasure was undone. The node's status must not wait for that.
+  if (position_in_journal(context.step).is_restored) return ConsolePage<CancelledErasure>();
+  return list_cancelled_erasures(context.step, request, context.now);
+}
+
 Checked<ConsolePage<NamePatient>> handle(const RequestContext& context, const ListNamesakes& request) {
   ConsolePage<NamePatient> page;
   if (request.name.born.value.empty()) return page;

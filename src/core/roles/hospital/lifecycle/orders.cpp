@@ -10,6 +10,7 @@
 #include "core/roles/hospital/patients/paper_entries.h"
 #include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/holds.h"
+#include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/name_changes.h"
 
@@ -125,12 +126,25 @@ bool may_finish_late(const Order& order) {
   return order.state == OrderState::approved && order_kind(order.change) == OrderKind::invitation;
 }
 
-void close_order(WriteSet& step, Order& order, OrderState state, Time now) {
+// Tells the journal that an erasure's order has begun, or has ended without effect.
+void journal_erasure_order(WriteSet& step, const Order& order) {
+  const auto* const erasure = std::get_if<EraseRecord>(&order.change);
+  if (erasure == nullptr || order.state == OrderState::done) return;
+  step.erase(cancelled_erasures, erasure->htxm);
+  queue_ending(step, ErasureOrdered{order.id, erasure->htxm, order.made, !order.is_open()});
+}
+
+void close_order_unjournalled(WriteSet& step, Order& order, OrderState state, Time now) {
   // Other approved codes expire by themselves.
   const bool has_lapsed = state == OrderState::expired && order.state == OrderState::approved && !may_finish_late(order);
   if (state != OrderState::done && !has_lapsed) abandon_change(step, order, now);
   order.state = state;
   store_order(step, order);
+}
+
+void close_order(WriteSet& step, Order& order, OrderState state, Time now) {
+  close_order_unjournalled(step, order, state, now);
+  journal_erasure_order(step, order);
 }
 
 OrderState present_order_state(const WriteSet& step, const OrderContext& context, const Order& order) {
@@ -235,6 +249,7 @@ Checked<OrderOutcome> place_order(WriteSet& step, const OrderContext& context, c
   if (const auto* const invitation = std::get_if<InvitePatient>(&order.change))
     step.put(orders_by_person, {invitation->newcomer, ordered_code_mark}, Byte{0});
   if (progress_of_change(step, context, order) != OrderState::done) store_order(step, order);
+  journal_erasure_order(step, order);
   return OrderOutcome{order.needs_approval ? std::optional(order) : std::nullopt};
 }
 
@@ -414,13 +429,38 @@ std::vector<EraseRecord> due_erasures(WriteSet& step, const OrderContext& contex
 
 void cancel_restored_orders(WriteSet& step, Time now) {
   for (const OrderList list : {OrderList::pending, OrderList::erasures}) {
-    for (Order& order : indexed_orders(step, order_lists, list)) close_order(step, order, OrderState::cancelled, now);
+    for (Order& order : indexed_orders(step, order_lists, list)) {
+      // The journal does not hear of this, so that a second restore lists the same erasures.
+      close_order_unjournalled(step, order, OrderState::cancelled, now);
+      if (const auto* const erasure = std::get_if<EraseRecord>(&order.change))
+        step.put(cancelled_erasures, erasure->htxm, CancelledErasure{erasure->htxm, order.made, now});
+    }
   }
   // The journal has these codes' cancellations, and whoever has joined by one must be able to link again.
   for (Order& order : indexed_orders(step, order_lists, OrderList::codes)) {
     order.is_restored = true;
     store_order(step, order);
   }
+}
+
+void restore_erasure_order(WriteSet& step, const ErasureOrdered& ending, Time now) {
+  if (ending.is_cancelled) {
+    step.erase(cancelled_erasures, ending.htxm);
+  } else if (!step.get(stored_orders, ending.order)) {
+    step.put(cancelled_erasures, ending.htxm, CancelledErasure{ending.htxm, ending.time, now});
+  }
+}
+
+ConsolePage<CancelledErasure> list_cancelled_erasures(WriteSet& step, const ListCancelledErasures& request, Time now) {
+  ConsolePage<CancelledErasure> page;
+  for (const auto& [htxm, erasure] : read_page(step, cancelled_erasures, {}, request.cursor, page.next)) {
+    if (erasure.cancelled + closed_order_stay <= now || step.get(erasure_receipts, htxm)) {
+      step.erase(cancelled_erasures, htxm);
+    } else {
+      page.rows.items.push_back(erasure);
+    }
+  }
+  return page;
 }
 
 }  // namespace caduceus::roles

@@ -5,6 +5,7 @@
 
 #include "core/roles/hospital/patients/desk_codes.h"
 #include "core/roles/hospital/records/hospital_deliveries.h"
+#include "core/roles/hospital/state/endings.h"
 
 namespace caduceus::roles {
 
@@ -12,6 +13,8 @@ constexpr std::uint64_t order_life = 7 * std::uint64_t{86'400'000};  // ms; also
 constexpr std::uint64_t closed_order_stay = 30 * std::uint64_t{86'400'000};  // from when it was made
 // Of one account, which could otherwise hide all records.
 constexpr std::uint32_t most_pending_orders = 50;
+
+inline constexpr Table<TransactionHash, CancelledErasure> cancelled_erasures{hospital_table::cancelled_erasures};  // by a restore
 
 struct OrderContext {
   Identity hospital;
@@ -58,5 +61,9 @@ void settle_orders_of(WriteSet& step, const OrderContext& context, const Identit
 
 // Cancels the orders whose cancellation, or an objection to which, a restore may have lost.
 void cancel_restored_orders(WriteSet& step, Time now);
+// Takes a journal's entry that the tables lack. An erasure whose order they do not know counts as cancelled by the restore.
+void restore_erasure_order(WriteSet& step, const ErasureOrdered& ending, Time now);
+// Returns a page of the erasures that a restore has cancelled in the last 30 days, unless they were ordered again or carried out.
+[[nodiscard]] ConsolePage<CancelledErasure> list_cancelled_erasures(WriteSet& step, const ListCancelledErasures& request, Time now);
 
 }  // namespace caduceus::roles

@@ -71,6 +71,21 @@ struct OrdersTest : testing::Test, HospitalTables {
   void pass(std::uint64_t time) { context.now = context.now + time; }
   [[nodiscard]] EraseRecord erasure() const { return {view.get(records_by_place, {ann, RecordPlace{1, 1}}).value(), {"court order"}}; }
 
+  // Returns the records whose erasure a restore of these tables lists, after it has read the endings that `view` has queued.
+  std::vector<TransactionHash> listed_after_restore(WriteSet& restored) {
+    const EndingsJournal journal(ppub, hospital.signing, SecretKey(Bytes32{1}));
+    cancel_restored_orders(restored, context.now);
+    const sup::AppendEndings word = journal.next_entries(view, rng).value();
+    for (const sup::EncryptedEnding& entry : word.entries.items) journal.take(restored, entry, context.now);
+    return listed_in(restored);
+  }
+  std::vector<TransactionHash> listed_in(WriteSet& step) const {
+    const auto page = list_cancelled_erasures(step, {}, context.now);
+    std::vector<TransactionHash> found;
+    std::ranges::transform(page.rows.items, std::back_inserter(found), &CancelledErasure::htxm);
+    return found;
+  }
+
   WriteSet view{tables};
   std::string removed = "nobody";
   OrderContext context{hospital.signing.identity, now, [this](const StaffActor& one) { return one.account.value != removed; },
@@ -353,6 +368,43 @@ TEST_F(OrdersTest, ARestoreRevivesNothing) {
   EXPECT_TRUE(usable(tom));
   EXPECT_FALSE(check_desk_code(view, desk_code_of_newcomer(view, tom.newcomer).value(), somebody(), {}, context.now));
   EXPECT_TRUE(waits(again(tom.patient)));
+}
+
+TEST_F(OrdersTest, ARestoreListsAnErasureThatItCancelsUntilItIsOrderedAgain) {
+  const EraseRecord change = erasure();
+  for (const StaffActor& by : {colin, StaffActor{}}) {
+    place(by, change);
+    EXPECT_TRUE(listed_in(view).empty());
+    const std::uint64_t queued = position_in_journal(view).queued;
+    cancel_restored_orders(view, context.now);
+    EXPECT_EQ(position_in_journal(view).queued, queued) << "a second restore would take it for an undo";
+    pass(closed_order_stay - 1);
+    EXPECT_EQ(listed_in(view), std::vector{change.htxm});
+  }
+  pass(1);
+  EXPECT_TRUE(listed_in(view).empty());
+}
+
+TEST_F(OrdersTest, ARestoreListsAnErasureFromTheJournalUnlessItWasUndoneOrCarriedOut) {
+  const EraseRecord change = erasure();
+  MemoryTables before_order;
+  before_order.apply(view);
+  const OrderId id = place({}, change);
+  MemoryTables with_order;
+  with_order.apply(view);
+  const auto expect_listed = [&](const std::vector<TransactionHash>& records) {
+    for (const MemoryTables* const backup : {&before_order, &with_order}) {
+      WriteSet restored(*backup);
+      EXPECT_EQ(listed_after_restore(restored), records);
+    }
+  };
+  expect_listed({change.htxm});
+  EXPECT_TRUE(cancel_order(view, context, {mei, id}));
+  expect_listed({});
+  place({}, change);
+  expect_listed({change.htxm});
+  queue_ending(view, RecordErased{change.htxm, now});
+  expect_listed({});
 }
 
 TEST_F(OrdersTest, AnAccountHasOnlySoManyPendingOrders) {

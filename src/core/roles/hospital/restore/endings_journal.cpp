@@ -5,6 +5,7 @@
 #include "core/roles/hospital/consent/health_links.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
+#include "core/roles/hospital/lifecycle/orders.h"
 #include "core/roles/hospital/lifecycle/retirement_notices.h"
 #include "core/roles/hospital/lifecycle/standings.h"
 #include "core/roles/hospital/members/professions.h"
@@ -83,7 +84,11 @@ struct EndingRepeater {
     if (visit && agreement_hash(*visit) == ending.agreement) end_agreement(step, ending.patient);
   }
 
-  void operator()(const RecordErased& ending) const { step.put(journalled_erasures, position, JournalledErasure{ending}); }
+  void operator()(const RecordErased& ending) const {
+    step.put(journalled_erasures, position, JournalledErasure{ending});
+    step.erase(cancelled_erasures, ending.htxm);
+  }
+  void operator()(const ErasureOrdered& ending) const { restore_erasure_order(step, ending, now); }
   void operator()(const ErasuresRejected& ending) const { reject_erasures(step, ending); }
 };
 

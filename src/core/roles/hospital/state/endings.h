@@ -111,9 +111,18 @@ struct BarSet {
 
   static auto fields(auto& self, auto visit) { return visit(self.patient, self.bar); }
 };
-using Ending =
-    std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet, ChoiceMade,
-                 ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged, LinkEnded, PaperEnrolled, BarSet>;
+// An order to erase a record was placed, or has ended without effect. A restore only lists such an erasure, so nobody waits for this entry.
+struct ErasureOrdered {
+  std::uint64_t order = 0;
+  TransactionHash htxm{};
+  Time time;  // when the order was placed
+  bool is_cancelled = false;
+
+  static auto fields(auto& self, auto visit) { return visit(self.order, self.htxm, self.time, self.is_cancelled); }
+};
+using Ending = std::variant<GrantRevoked, RecordErased, NameReplaced, AgreementReplaced, CodeCancelled, RepresentationEnded, ProfessionSet,
+                            ChoiceMade, ErasuresRejected, InvitationCancelled, NameRetired, CredentialEnded, StandingChanged, LinkEnded,
+                            PaperEnrolled, BarSet, ErasureOrdered>;
 
 struct JournalPosition {
   std::uint64_t queued = 0;  // the number of the newest ending, from 1
