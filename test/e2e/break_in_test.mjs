@@ -41,7 +41,7 @@ async function beforeTheBreakIn() {
   // A node states its progress when it starts.
   await net.daemon('h1').stop();
   await net.start('h1');
-  await eventually('the erasure is on SUP', () => old('erase', '--record', misfiled, '--reason', 'misfiled'));
+  await eventually('the erasure is on SUP', () => old('erase', '--immediately', '--record', misfiled, '--reason', 'misfiled'));
   // No statement covers this one, so only the late backup has it.
   await net.waitForSup(Date.now() + 2000);
   await prescribe('Heparin');
@@ -54,7 +54,7 @@ async function beforeTheBreakIn() {
 async function breakIn(allergy) {
   const forged = await prescribe('Digoxin');
   await untilPublished(net, 'h1');
-  await old('erase', '--record', allergy, '--reason', 'by the thief');
+  await old('erase', '--immediately', '--record', allergy, '--reason', 'by the thief');
   await untilIndexed();
   assert.deepEqual(lines(await chart()), [[], ['Digoxin', 'Heparin', 'Insulin', 'Warfarin']]);
   cpSync(net.path('journal'), net.path('saved-journal'), { recursive: true, filter: (path) => !path.includes('unfinished/') });

@@ -47,7 +47,7 @@ await runAndReset(net, async () => {
   for (const name of restored) await net.of(name, 'hospital', 'backup', '--out', net.path(`${name}.backup`));
 
   await net.of('pat-a', 'patient', 'revoke', '--grant', revoked);
-  await net.of('h1', 'hospital', 'erase', '--record', erased.htxm, '--reason', 'on request');
+  await net.of('h1', 'hospital', 'erase', '--immediately', '--record', erased.htxm, '--reason', 'on request');
   await net.of('pat-a', 'patient', 'recovery', '--new');
   const { invitation } = await net.of('h3', 'hospital', 'invite', '--role', 'patient');
   await eventually('the new identity is enrolled', () => net.of('new', 'patient', 'start', invitation));
@@ -84,5 +84,5 @@ await runAndReset(net, async () => {
   // No other hospital is there to say that the code was replaced.
   for (const name of hospitals.slice(1)) await net.daemon(name).stop();
   await assert.rejects(recover('finder', cancelled.code), /none of the hospitals/);
-  await assert.rejects(net.of('h1', 'hospital', 'erase', '--record', kept.htxm, '--reason', 'alone'), /may already be erased/);
+  await assert.rejects(net.of('h1', 'hospital', 'erase', '--immediately', '--record', kept.htxm, '--reason', 'alone'), /may already be erased/);
 });

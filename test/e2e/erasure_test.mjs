@@ -1,5 +1,5 @@
 // A clerk erases records in the staff portal: they are a named gap, and return unless a colleague approves and a week passes. A restore
-// lists the erasures that it would repeat, and the operator rejects one.
+// lists the erasures that it would repeat and those that it cancels, and the operator rejects one.
 //   node erasure_test.mjs BUILD
 import assert from 'node:assert/strict';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -65,6 +65,16 @@ async function hideAndUndo(clerk, records) {
   for (const seen of [await chart(), await chart('dr-lee'), await read()]) expectWhole(seen);
 }
 
+async function undoOperatorsErasure(clerk, record) {
+  await assert.rejects(clerk('erase', { record, reason: 'now', immediately: true }), /destroys no record at once/);
+  const made = await hospital('erase', '--record', record, '--reason', 'by mistake');
+  assert.deepEqual([made.erased, made.order.state, await stateOf(record)], [false, 'approved', 'hidden']);
+  await hospital('cancel-order', '--order', made.order.order);
+  expectWhole(await chart());
+  const notice = (await hospital('records')).records.find((one) => one.title.includes('has requested a change'));
+  await assert.rejects(hospital('erase', '--record', notice.htxm, '--reason', 'tidying up'), /only be destroyed with --immediately/);
+}
+
 async function restore() {
   await net.daemon('h1').stop();
   rmSync(net.path('h1'), { recursive: true });
@@ -88,6 +98,7 @@ await runAndReset(net, async () => {
   expectWhole(await chart());
   const [clerk, colleague] = [await newClerk('colin'), await newClerk('mei')];
   await hideAndUndo(clerk, [allergy, stop]);
+  await undoOperatorsErasure(clerk, allergy);
 
   const [, undone, approved] = [await order(clerk, allergy), await order(clerk, stop), await order(clerk, misfiled)];
   for (const one of [undone, approved]) await colleague('approve', one);
@@ -102,11 +113,13 @@ await runAndReset(net, async () => {
   // The cutoff counts in seconds.
   const { erased_at } = (await hospital('records')).records.find((one) => one.htxm === misfiled);
   await net.waitForSup(erased_at + 2000);
-  const { time } = await hospital('erase', '--record', allergy, '--reason', 'by mistake');
+  const { time } = await hospital('erase', '--immediately', '--record', allergy, '--reason', 'by mistake');
   assert.deepEqual((await chart()).allergies, []);
   await eventually('the wallet has the receipt', async () => (await inWallet(allergy)) === 'erased');
   assert.match((await patient('summary', '--lang', 'en')).gaps.join(), /has erased are not in this summary \(1\)/);
-  assert.deepEqual(verdicts(await restore()), [
+  const restored = await restore();
+  assert.deepEqual(restored.cancelled_erasures, [], 'each order of the backup was undone, has lapsed or was carried out');
+  assert.deepEqual(verdicts(restored), [
     [misfiled, false],
     [allergy, false],
   ]);
@@ -122,7 +135,18 @@ await runAndReset(net, async () => {
   expectWhole(await chart());
   await eventually('the wallet has the record back', async () => (await patient('sync')) && (await inWallet(allergy)) !== 'erased');
 
+  await hospital('erase', '--record', stop, '--reason', 'newer than the backup');
   // An erasure is answered once the journal has all that was queued.
-  await eventually('the rejection is on SUP', () => hospital('erase', '--record', misfiled, '--reason', 'again'));
-  assert.deepEqual(verdicts(await restore()), chosen);
+  await eventually('the rejection is on SUP', () => hospital('erase', '--immediately', '--record', misfiled, '--reason', 'again'));
+  const again = await restore();
+  assert.deepEqual(verdicts(again), chosen);
+  assert.deepEqual(
+    again.cancelled_erasures.map((one) => one.htxm),
+    [stop],
+  );
+  await net.start('h1');
+  const isWarned = async () => (await hospital('status')).warnings.some((one) => one.includes(stop.slice(0, 16)));
+  await eventually('the status names the cancelled erasure', isWarned);
+  await hospital('erase', '--record', stop, '--reason', 'ordered again');
+  assert.ok(!(await isWarned()));
 });

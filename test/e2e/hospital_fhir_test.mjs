@@ -364,7 +364,7 @@ async function doctorsAndErasure() {
   assert.match(JSON.stringify(opened.entries), /heparin/i);
 
   const { htxm } = (await stored()).find((one) => one.title.includes('Heparin'));
-  await hospital('erase', '--record', htxm, '--reason', 'on request');
+  await hospital('erase', '--immediately', '--record', htxm, '--reason', 'on request');
   const before = (await stored()).length;
   await put(200, allergy(nora, 'Heparin', 'heparin'));
   assert.equal((await stored()).length, before);
@@ -404,7 +404,7 @@ async function erasedPatient() {
   const { htxm } = (await stored()).find((one) => !before.has(one.htxm));
   const warning = async (id) => (await put(201, result('Patient/married', id, 1, { id }))).headers.get('x-warning');
   assert.equal(await warning('Selenium'), 'patient_spelling');
-  await hospital('erase', '--record', htxm, '--reason', 'on request');
+  await hospital('erase', '--immediately', '--record', htxm, '--reason', 'on request');
   assert.equal(await warning('Cobalt'), null);
 }
 

@@ -207,7 +207,7 @@ async function changedResults() {
   const held = async () => (await hospital('records')).records.filter((one) => one.title.includes('Trace'));
   const [{ htxm }] = await held();
   await untilPublished(net, 'h2');
-  await hospital('erase', '--record', htxm, '--reason', 'on request');
+  await hospital('erase', '--immediately', '--record', htxm, '--reason', 'on request');
   await stored(panel('Trace', result('IonSe', 3, 'C')));
   assert.equal((await held()).filter((one) => one.htxm !== htxm).length, 1);
 }

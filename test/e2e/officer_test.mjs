@@ -85,7 +85,7 @@ async function aMonthsWork() {
   await patient('dispute', htxu, '--words', `I was awake. ${markup}`);
   const grant = await share(net, { patient: 'pat-a', hospital: 'h1', records: ['1.1', '1.2'], who: 'dr-garcia', purpose });
   await net.of('dr-garcia', 'doctor', 'fetch', '--grant', grant, '--out', net.path('granted'));
-  await hospital('erase', '--record', '1.2', '--patient', identity, '--reason', 'order of a court');
+  await hospital('erase', '--immediately', '--record', '1.2', '--patient', identity, '--reason', 'order of a court');
   await hospital('invite', '--role', 'doctor', '--name', 'dr-locum', '--days', '12');
   await account('mei', '--role', 'privacy-officer', '--full-name', 'Mei Lin 林梅');
   await account('mei'); // a new passphrase changes neither role nor name

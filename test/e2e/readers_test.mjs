@@ -28,7 +28,7 @@ async function throughFhir(agent, grant, erased) {
   assert.equal(copies().length, 2);
   for (const file of copies()) assert.doesNotMatch(readFileSync(file, 'latin1'), /penicillin/);
 
-  await net.of('h1', 'hospital', 'erase', '--record', erased.htxm, '--reason', 'on request');
+  await net.of('h1', 'hospital', 'erase', '--immediately', '--record', erased.htxm, '--reason', 'on request');
   await eventually('the erased record is gone', async () => (await documents()).length === 1 && copies().length === 1);
   await net.of('pat-a', 'patient', 'revoke', '--grant', grant);
   await eventually('the other copy is gone', () => copies().length === 0);

@@ -41,7 +41,7 @@ const readAll = async (opened, out) => {
 async function inAnEmergency(erased) {
   const opened = await net.of(doctor, 'doctor', 'emergency', 'open', '--patient', card, '--scan', scan, '--reason', 'unconscious', ...net.withPin);
   expect(opened.entries.length === 5, JSON.stringify(opened));
-  await net.of('h2', 'hospital', 'erase', '--record', erased.htxm, '--reason', 'a test');
+  await net.of('h2', 'hospital', 'erase', '--immediately', '--record', erased.htxm, '--reason', 'a test');
   const first = await readAll(opened, 'first');
   expect(first.status === 1 && first.err.includes('(record_erased)'), first.err);
   expect(names(first.json.missing) === `h2:${erased.place}` && first.json.missing[0].reason === 'record_erased', JSON.stringify(first.json.missing));

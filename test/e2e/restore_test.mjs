@@ -146,7 +146,7 @@ async function main() {
   const third = await write('pat-a');
   const doomed = await write('pat-a');
   await anchored('h2');
-  await net.of('h2', 'hospital', 'erase', '--record', doomed.htxm, '--reason', 'a test');
+  await net.of('h2', 'hospital', 'erase', '--immediately', '--record', doomed.htxm, '--reason', 'a test');
   const second = await back_up();
   expect(second.new_blobs === 1 && second.blobs === first.blobs + 1, JSON.stringify([first, second]));
   const check = await run('sh', ['-c', `cd '${backup}' && sha256sum --check --quiet --strict manifest && sort -k2 blobs-* | uniq -u -f1 | sha256sum --check --quiet --strict`]);

@@ -128,7 +128,7 @@ async function main() {
     expect(opened.comparison?.holders.length === 2, `no keyslot of version 3: ${about(opened)}`);
     expect(opened.entries.length > 0 && opened.entries.every(({ keywords }) => /^\d{4}-\d\d-\d\d /.test(keywords[0])), about(opened.entries));
     const [victim] = opened.entries.filter((entry) => entry.hospital === 'h1' && !entry.keywords.some((word) => /penicillin|青霉素/i.test(word)));
-    await net.of('h1', 'hospital', 'erase', '--record', victim.place, '--patient', identity.slice(0, 16), '--reason', 'test');
+    await net.of('h1', 'hospital', 'erase', '--immediately', '--record', victim.place, '--patient', identity.slice(0, 16), '--reason', 'test');
     await hospital.stop('h2');
     const read = await net.attemptOf('dr-okafor', 'doctor', 'emergency', 'read', '--case', opened.case.slice(0, 8), '--all', '--out', net.path('emergency'),
       ...net.withPin);

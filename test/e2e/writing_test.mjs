@@ -73,14 +73,14 @@ async function thePatientSeesIt() {
 async function lostInARestore() {
   const erased = file('erased.txt', 'To be erased.\n'), lost = file('lost.txt', 'A rash.\n'), fixed = file('fixed.txt', 'No cough.\n');
   const { htxm } = (await good('write', ...card(), erased)).records[0];
-  await net.of('h2', 'hospital', 'erase', '--record', htxm, '--reason', 'order');
+  await net.of('h2', 'hospital', 'erase', '--immediately', '--record', htxm, '--reason', 'order');
   await net.of('h2', 'hospital', 'backup', '--out', net.path('backup'));
   const withdraw = () => good('withdraw', ...card(), '--record', '4.1', '--reason', 'a mistake');
   await good('write', ...card(), lost);
   await good('correct', ...card(), '--record', '2.1', fixed);
   await withdraw();
   const late = file('late.txt', 'Erased after the backup.\n');
-  await net.of('h2', 'hospital', 'erase', '--record', (await good('write', ...card(), late)).records[0].htxm, '--reason', 'order');
+  await net.of('h2', 'hospital', 'erase', '--immediately', '--record', (await good('write', ...card(), late)).records[0].htxm, '--reason', 'order');
   const wrong = file('wrong.txt', 'Warfarin 50 mg.\n'), right = file('right.txt', 'Warfarin 5 mg.\n');
   await good('correct', ...card(), '--record', (await good('write', ...card(), wrong)).records[0].place, right);
   await net.daemon('h2').stop();

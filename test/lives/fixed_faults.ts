@@ -52,10 +52,10 @@ export const fixedFaults: Record<string, string> = {
   'The emergency index does not name a record that the patient has hidden.':
     'join; feed via=put kind=problem label=none; firstCard; hide app=closes; emergency by=staff-h4',
   'The emergency index does not name a record that is erased.':
-    'join; feed via=put kind=allergy label=none; firstCard app=closes; erase by=operator; emergency by=staff-h4',
+    'join; feed via=put kind=allergy label=none; firstCard app=closes; erase by=force; emergency by=staff-h4',
   'An excerpt has nothing that is hidden, erased or waits for erasure.': `join; feed via=put kind=allergy label=none;
     feed via=put kind=medicine label=none; feed via=put kind=allergy label=none; firstCard; hide fact=2; erase record=3 by=clerk;
-    erase record=4 by=operator; down at=h1; emergency by=staff-h4; up at=h1`,
+    erase record=4 by=force; down at=h1; emergency by=staff-h4; up at=h1`,
   "A colleague's chart names a hospital that the patient has added after the hand-over.": `join at=h3; firstCard; emergency by=staff-h2;
     handOver; addHospital at=h1 how=desk; feed at=h1 via=put kind=medicine label=none`,
   'The history keeps the read of an excerpt when a front desk restores access.':
@@ -63,6 +63,11 @@ export const fixedFaults: Record<string, string> = {
 
   'A parent gets restored access at a hospital that was added in the app.':
     'join who=adult; join who=child; addHospital who=child at=h3 how=app; restoreAccess who=child; visitDesk who=child at=h3',
+
+  // Orders at the front desk
+  "An operator's erasure can be undone.": 'join; feed via=put kind=allergy label=none; erase by=operator; undoErasure',
+  'An erasure that waits for approval outlasts a corrected name and new keys.':
+    'join; feed via=put kind=allergy label=none; erase by=clerk; rename; restoreAccess',
 
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;

@@ -294,7 +294,7 @@ export class Looks {
     this.found = [];
     for (const record of truth.recordsOf(person)) {
       const { erasure, hospital } = record;
-      if (!erasure?.byClerk || truth.day >= erasure.day + days.undo || hospital === truth.down) continue;
+      if (!erasure?.isOrder || truth.day >= erasure.day + days.undo || hospital === truth.down) continue;
       const { orders } = await family.staff(hospital, 'officer').do('hospital orders', {});
       if (orders.some(({ order }) => order === family.orders.get(record))) continue;
       this.say('changed', `the order to erase ${describe(record)} has ended`, { reader: hospital, person, record });

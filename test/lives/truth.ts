@@ -96,7 +96,7 @@ export interface MedicalRecord {
   /** The patient's app has run with this record, and could reach all of their hospitals. */
   isKnownToApp?: boolean;
   isConfidential: boolean;
-  erasure?: { day: number; isApproved: boolean; byClerk: boolean };
+  erasure?: { day: number; isApproved: boolean; isOrder: boolean };
 }
 
 /** What a patient has chosen to share, with a doctor, a hospital's care team or somebody outside Caduceus. */
@@ -431,7 +431,7 @@ export class Truth {
     if (!erasure || !this.isInStanding(doctor)) return false;
     const isCovered = (consent: Consent) => !record.isConfidential && this.chosen(consent, record) !== 'never';
     const wouldBeShown = (emergency: Emergency) => this.inEmergency(emergency, { ...record, erasure: undefined }) !== 'never';
-    const isPending = erasure.byClerk && this.day < erasure.day + days.undo;
+    const isPending = erasure.isOrder && this.day < erasure.day + days.undo;
     return (
       this.consentsOf(doctor, fact.person).some(isCovered) || (isPending && this.emergenciesOf(doctor, fact.person).some(wouldBeShown))
     );

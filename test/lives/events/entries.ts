@@ -220,7 +220,7 @@ export const entryEvents: Events = {
         .map((fact) =>
           choice({ fact: fact.id }, async () => {
             await family.app(person).do('patient document-withdraw', { record: await numbersOf(family, fact) });
-            entryOf(fact).erasure = { day: -Infinity, isApproved: true, byClerk: false };
+            entryOf(fact).erasure = { day: -Infinity, isApproved: true, isOrder: false };
           }),
         ),
   },

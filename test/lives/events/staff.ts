@@ -15,12 +15,16 @@ const desksOf = (family: Family, person: Person) =>
 const pendingErasures = (family: Family, person: Person) =>
   family.truth
     .recordsOf(person)
-    .filter(({ erasure, hospital }) => erasure && family.truth.day < erasure.day + days.undo && hospital !== family.truth.down);
+    .filter(({ erasure, hospital }) => erasure?.isOrder && family.truth.day < erasure.day + days.undo && hospital !== family.truth.down);
 
-async function erase(family: Family, record: MedicalRecord, byClerk: boolean) {
-  const desk = byClerk ? family.staff(record.hospital, 'clerk') : family.operator(record.hospital);
-  const { order } = await desk.do('hospital erase', { record: family.filed.get(record)?.htxm, reason: 'a court order' });
-  record.erasure = { day: family.truth.day, isApproved: !byClerk, byClerk };
+/** A clerk's order needs approval, and the operator's does not. The operator can also destroy a record at once. */
+const erasers = ['clerk', 'operator', 'force'] as const;
+
+async function erase(family: Family, record: MedicalRecord, by: (typeof erasers)[number]) {
+  const desk = by === 'clerk' ? family.staff(record.hospital, 'clerk') : family.operator(record.hospital);
+  const input = { record: family.filed.get(record)?.htxm, reason: 'a court order' };
+  const { order } = await desk.do('hospital erase', by === 'force' ? { ...input, immediately: true } : input);
+  record.erasure = { day: family.truth.day, isApproved: by !== 'clerk', isOrder: by !== 'force' };
   if (order) family.orders.set(record, order.order);
 }
 
@@ -62,8 +66,8 @@ export const staffEvents: Events = {
         .flatMap((fact) => storedOf(fact).filter((record) => record.role === 'stop' || fact.records.length === 1))
         .filter((record) => hospitalsOf(family.truth, person).includes(record.hospital) && family.filed.has(record))
         .flatMap((record) =>
-          ['clerk', 'operator'].map((by) =>
-            choice({ record: record.id, by }, () => erase(family, record, by === 'clerk'), record.role === 'stop' ? 4 : 1),
+          erasers.map((by) =>
+            choice({ record: record.id, by }, () => erase(family, record, by), record.role === 'stop' ? 4 : 1),
           ),
         ),
   },

@@ -155,7 +155,7 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
   const [reason, setReason] = useState("");
   const [isAsked, setAsked] = useState(false);
   const [isSure, setSure] = useState(false);
-  const { house: isOrder, role } = useAccount() ?? {};
+  const role = useAccount()?.role;
   const erase = async () => {
     if (!isSure) throw new Error(say("tick_first"));
     return call("erase", { record: record.htxm, reason });
@@ -180,8 +180,8 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
         />
       </Details>
       {isAsked ? (
-        <ChangeForm send={isOrder ? sayOrders("order_erasure") : say("erase_now")} kind="danger" onSend={erase} onDone={() => close(true)}>
-          <Notice tone="bad">{isOrder ? sayOrders(role === "clerk" ? "erase_if_approved" : "erase_later") : say("erase_for_good")}</Notice>
+        <ChangeForm send={sayOrders("order_erasure")} kind="danger" onSend={erase} onDone={() => close(true)}>
+          <Notice tone="bad">{sayOrders(role === "clerk" ? "erase_if_approved" : "erase_later")}</Notice>
           <Tick label={tell("right_record", { name: nameIn(people, record.patient) })} isTicked={isSure} onTick={setSure} />
         </ChangeForm>
       ) : (

@@ -211,8 +211,6 @@ export const { say, tell, table } = wordsOf({
   reason: ["Reason", "原因"],
   right_record: ["I have the order before me, and it names this record of {name}", "我已核对书面要求，指的正是 {name} 的这份病历"],
   tick_first: ["Compare the order with what stands above, and tick that it is the same.", "请将书面要求与上述内容核对，并勾选确认。"],
-  erase_for_good: ["Nobody can ever read it again: not the patient, their doctors or you.", "此后任何人都无法再读取：患者、医生和您都不能。"],
-  erase_now: ["Erase for good", "永久删除"],
 
   // Representatives.
   representative: ["Representative", "代理人"],

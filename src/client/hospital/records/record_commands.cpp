@@ -70,12 +70,14 @@ struct EraseInput {
   std::string record;
   std::string patient;
   std::string reason;
+  bool is_immediate = false;
 
   void declare(const Command& command) {
     command.add_option("--record,--htxm", record,
                        "The record number, such as 1.24, with --patient; or the record's id on MED (htxM) or its prefix"_t);
     command.add_option("--patient", patient, "The record's patient: a patient id or its prefix"_t);
     command.add_option("--reason", reason, "Who ordered the erasure, and why; this appears in the patient's receipt"_t).required();
+    command.add_flag("--immediately", is_immediate, "Destroy the record now, which cannot be undone"_t);
   }
 };
 
@@ -286,20 +288,31 @@ struct HospitalErasure {
 
 Result<Reported<HospitalErasure>> order_erasure(Desk& desk, const roles::EraseRecord& erasure) {
   Reported report(HospitalErasure{to_hex(erasure.htxm), false, wall_clock(), erasure.reason.value});
-  TRY(report.output.order, place_order(desk, erasure, report));
-  if (report.output.order) report.output.patient = report.output.order->patient;
+  auto order = place_order(desk, erasure, report);
+  const bool cannot_hide = !order && (order.error().has_cause(Reject::record_notice) || order.error().has_cause(Reject::record_unknown));
+  if (cannot_hide && desk.actor().channel == roles::StaffChannel::command_line)
+    return failure("{0}\nA notice, or an inherited record that still waits for its patient, can only be destroyed with --immediately"_t,
+                   {order.error()});
+  TRY(report.output.order, std::move(order));
+  if (!report.output.order) return report;
+  report.output.patient = report.output.order->patient;
+  report.say(desk.say("The record is hidden from doctors, even in an emergency. To undo this: caduceus hospital cancel-order --order {0}"_t,
+                      {report.output.order->order}));
   return report;
 }
 
 Result<Reported<HospitalErasure>> erase(Desk& desk, const EraseInput& input) {
+  const bool is_portal = desk.actor().channel == roles::StaffChannel::portal;
+  if (is_portal && input.is_immediate)
+    return failure("the staff portal destroys no record at once: order the erasure, or ask the operator"_t);
   // The patient reads the reason, so the login stays in the staff log.
   const std::string& full_name = desk.actor().full_name.value;
-  const bool is_signed = desk.actor().channel == roles::StaffChannel::portal && !full_name.empty() && !input.reason.empty();
+  const bool is_signed = is_portal && !full_name.empty() && !input.reason.empty();
   const std::string by = is_signed ? " (" + full_name + ")" : "";
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>("--reason", input.reason + by)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
-  if (desk.actor().channel == roles::StaffChannel::portal) return order_erasure(desk, {htxm, std::move(reason)});
+  if (!input.is_immediate) return order_erasure(desk, {htxm, std::move(reason)});
   TRY(const roles::RecordResponse response, desk.records().exchange(desk.self(), roles::EraseRecord{htxm, std::move(reason)}));
   const auto* const refusal = std::get_if<Refusal>(&response);
   if (refusal != nullptr && refusal->reason.value == name(Reject::sup_behind))
@@ -326,7 +339,7 @@ void add_record_search(std::vector<Operation<Desk>>& table) {
   table.push_back(
       operation(Effect::reads, "patients", "List the registered patients and their record counts"_t, "hospital patients --dir h1", patients)
           .open_to(LeastRole::any_staff));
-  table.push_back(operation(Effect::writes, "erase", "Permanently erase a record by destroying its key and salt"_t,
+  table.push_back(operation(Effect::writes, "erase", "Hide a record, and erase it permanently after seven days"_t,
                             "hospital erase --dir h1 --record 1.24 --patient d077e5ce --reason \"court order\"", erase)
                       .open_to(LeastRole::clerk));
 }

@@ -130,7 +130,8 @@ std::string describe_to_patient(const Order& order, Language language) {
 }
 
 std::string order_notice(const WriteSet& step, const Order& order) {
-  constexpr Wording asks = "{0} at the hospital's front desk has requested this change:"_t;
+  const Wording asks = order.by.account.value.empty() ? "The hospital's operator has requested this change:"_t
+                                                      : "{0} at the hospital's front desk has requested this change:"_t;
   constexpr Wording advice =
       "If you did not ask for it, object in the app, which lists all open requests, and tell the hospital's privacy officer at once."_t;
   Wording when = "It takes effect only if a second member of staff approves it."_t;

@@ -333,6 +333,20 @@ TEST_F(OrdersTest, AnErasureNeedsApprovalAndSevenDays) {
   EXPECT_FALSE(cancel_order(view, context, {mei, id}));
 }
 
+TEST_F(OrdersTest, TheOperatorsErasureNeedsNoApprovalAndCanBeUndone) {
+  const EraseRecord change = erasure();
+  const Order undone = shown(place({}, change));
+  EXPECT_TRUE(undone.state == OrderState::approved && is_hidden(view, change.htxm));
+  EXPECT_TRUE(order_notice(view, undone).starts_with("The hospital's operator has requested"));
+  pass(order_life - 1);
+  EXPECT_TRUE(due_erasures(view, context).empty());
+  EXPECT_TRUE(cancel_order(view, context, {colin, undone.id}));
+  EXPECT_FALSE(is_hidden(view, change.htxm));
+  place({}, change);
+  pass(order_life);
+  EXPECT_EQ(due_erasures(view, context).at(0).htxm, change.htxm);
+}
+
 TEST_F(OrdersTest, AnErasureOutlastsOtherOrdersAndNewKeys) {
   const EraseRecord change = erasure();
   const OrderId id = place(colin, change);
