@@ -153,8 +153,6 @@ await runAndReset(net, async () => {
   const ben = await movedNumber(colin, mei, ann);
   await representative(colin, mei, ben);
   await doctors(colin, mei);
-  const readmit = ['readmit', '--patient', ben, '--before', ann, '--reason', 'passport'];
-  await assert.rejects(operator(...readmit), /Ann Marsh.*Ben Ortiz.*--yes/);
-  assert.ok((await operator(...readmit, '--yes')).readmitted);
+  await assert.rejects(operator('readmit', '--patient', ben, '--before', ann, '--reason', 'passport'), /--before/);
   await net.down();
 }).finally(mail.stop);

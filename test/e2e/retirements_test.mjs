@@ -1,4 +1,4 @@
-// Somebody with h1's keys gives its patients' records to a stranger, which ends their cards, wallets and consents everywhere. The members
+// Somebody with h1's keys gives its patients' records to new keys, which ends their cards, wallets and consents everywhere. The members
 // expel h1, and its successor undoes that. Keys that were replaced honestly stay out.
 //   node retirements_test.mjs BUILD
 import assert from 'node:assert/strict';
@@ -32,15 +32,16 @@ async function enrol(wallet, ...args) {
   identities[wallet] = (await app(wallet, 'start', invitation)).identity;
 }
 const loseKeys = (wallet) => enrol(`${wallet}-new`, '--patient', identities[wallet], '--reason', 'passport shown');
+const makeCard = (wallet) => app(wallet, 'emergency', 'card', '--patience', '0', '--out', net.path(`${wallet}.card`));
+const untilCardIsActive = (wallet) => eventually('the card is active', async () => !(await app(wallet, 'sync')).locks_pending);
 
 async function beforeTheBreakIn() {
-  const carriers = [...withCards, 'stranger'];
-  await inPairs([...victims, 'stranger', 'early', 'late', 'own'], (wallet) => enrol(wallet, '--known-as', wallet));
-  await inPairs(carriers, (wallet) => app(wallet, 'emergency', 'card', '--patience', '0', '--out', net.path(`${wallet}.card`)));
+  await inPairs([...victims, 'early', 'late', 'own'], (wallet) => enrol(wallet, '--known-as', wallet, '--yes'));
+  await inPairs(withCards, makeCard);
   await app(vera, 'visit', '--hospital', 'h3');
   await net.of('dr-garcia', 'doctor', 'allergy', '--patient', net.path(vera, 'card'), '--substance', 'Penicillin', '--reaction', 'rash');
   await writeNote(net, 'dr-lee', vera, 'Letter');
-  await inPairs(carriers, (wallet) => eventually('the card is active', async () => !(await app(wallet, 'sync')).locks_pending));
+  await inPairs(withCards, untilCardIsActive);
   await consent(net, 'dr-chen', vera, { options: ['--follow'] });
   assert.deepEqual(await allergies(), ['Penicillin']);
   await old('backup', '--out', net.path('backup'));
@@ -54,9 +55,12 @@ async function beforeTheBreakIn() {
 async function breakIn() {
   await loseKeys('late');
   await app('own-new', 'replace-keys', '--old', net.path('own'));
-  for (const wallet of victims)
-    await old('readmit', '--patient', identities.stranger, '--before', identities[wallet], '--reason', 'theft', '--yes');
-  await app('stranger', 'visit', '--hospital', 'h1');
+  await inPairs(victims, loseKeys);
+  // A card ends once the new keys have one.
+  const thieves = withCards.map((wallet) => `${wallet}-new`);
+  await inPairs(thieves, makeCard);
+  await inPairs(thieves, untilCardIsActive);
+  await net.waitForSup(Date.now() + 2000);
   for (const member of ['h2', 'h3', 'h4']) {
     const alarm = /ALARM: h1 replaced the keys of (\d+) patients/;
     const named = async () => Number(alarm.exec((await net.of(member, 'hospital', 'status')).warnings.join())?.[1]);

@@ -125,9 +125,8 @@ async function aReportOutlastsAnOutageAndALostPhone() {
   const { identity: before } = await patient('status', '--offline');
   await h2('answer-report', '--report', first.report.slice(0, 8), '--words', 'It is right.');
   await assert.rejects(h2('answer-report', '--report', first.report, '--words', 'Or not.'), /already has one/);
-  const { identity } = await net.of('new', 'patient', 'start', (await h2('invite', '--role', 'patient')).invitation);
-  await h2('readmit', '--patient', identity, '--before', before, '--reason', 'passport shown');
-  await net.of('new', 'patient', 'visit', '--hospital', 'h2');
+  const { invitation } = await h2('invite', '--role', 'patient', '--patient', before, '--reason', 'passport shown');
+  await net.of('new', 'patient', 'start', invitation);
   await h2('answer-report', '--report', second.report, '--words', '已更正。');
   await net.of('new', 'patient', 'sync');
   assert.deepEqual(

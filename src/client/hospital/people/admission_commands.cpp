@@ -70,19 +70,13 @@ Result<Reported<RegisteredPatientName>> name_patient(Desk& desk, const NameInput
 
 struct ReadmitInput {
   std::string patient;
-  std::string before;
   std::string reason;
-  bool is_confirmed = false;
 
   void declare(const Command& command) {
     command.add_option("--patient", patient, "The patient's current id, as on their card"_t).required();
-    command.add_option("--before", before, "The previous id or its prefix, if the patient has enrolled again"_t);
     command.add_option("--reason", reason, "How you identified the patient, and what happened: it appears in their notice"_t).required();
-    command.add_flag("--yes", is_confirmed, "Confirm that both ids are one person's, although the name or date of birth differs"_t);
   }
 };
-
-constexpr std::size_t whole_name = 20;  // digits of a patient's name: it is drawn at random
 
 // Finds a patient who has records here by the beginning of her name. A whole name need not have any.
 Result<Identity> known_patient(Desk& desk, const std::string& text) {
@@ -100,16 +94,6 @@ Result<Identity> known_patient(Desk& desk, const std::string& text) {
   return failure("\"{0}\" does not match exactly one patient: give more of the name"_t, {text});
 }
 
-Result<void> check_same_entry(Desk& desk, const Identity& before, const Identity& patient) {
-  const Speaker speaker(desk.language());
-  TRY(const auto from, register_entry(desk.records(), desk.self(), to_string(before)));
-  TRY(const auto to, register_entry(desk.records(), desk.self(), to_string(patient)));
-  // An id without an entry takes over the old one.
-  if (to.name == roles::PatientName{} || (from.name.born == to.name.born && roles::is_same_person(from.name, to.name))) return {};
-  return failure("the records are registered under {0}, but the new id under {1}: check both ids, and add --yes if they are one person's"_t,
-                 {from.name.known_as.value.empty() ? plain_name(before) : in_words(desk, from.name), in_words(desk, to.name)});
-}
-
 struct ReadmittedPatient {
   std::string patient, before;
   bool readmitted = false;
@@ -119,16 +103,10 @@ struct ReadmittedPatient {
 Result<Reported<ReadmittedPatient>> readmit(Desk& desk, const ReadmitInput& input) {
   using Reason = Text<1, 256>;
   TRY(Reason reason, (words_in<1, 256>("--reason", input.reason)));
-  const auto named = patient_in(input.patient);
-  const bool is_new = !input.before.empty();
-  if (!named || (is_new && named->name.value.size() != whole_name))
-    return failure("\"{0}\" is not a patient's name: copy the full name from the card"_t, {input.patient});
-  // Without --before she keeps her name, which the hospital knows.
-  TRY(const Identity before, known_patient(desk, is_new ? input.before : input.patient));
-  const Identity patient = is_new ? *named : before;
-  if (is_new && !input.is_confirmed) TRY_VOID(check_same_entry(desk, before, patient));
-  TRY_VOID(desk.ask(roles::Readmit{patient, before, std::move(reason)}));
-  Reported report(ReadmittedPatient{to_string(patient), to_string(before), true});
+  if (!patient_in(input.patient)) return failure("\"{0}\" is not a patient's name: copy the full name from the card"_t, {input.patient});
+  TRY(const Identity patient, known_patient(desk, input.patient));
+  TRY_VOID(desk.ask(roles::Readmit{patient, patient, std::move(reason)}));
+  Reported report(ReadmittedPatient{to_string(patient), to_string(patient), true});
   report.say(desk.say("{0} is re-admitted. Within 7 days the patient runs, on their own computer:"_t, {plain_name(patient)}))
       .say("  caduceus patient visit --dir FOLDER --hospital " + desk.self().name.value)
       .say("  caduceus patient sync --dir FOLDER")
@@ -152,8 +130,8 @@ void add_invitations(std::vector<Operation<Desk>>& table) {
 }
 
 void add_readmission(std::vector<Operation<Desk>>& table) {
-  table.push_back(operation(Effect::writes, "readmit", "Readmit a patient who has lost their keys and come to the front desk"_t,
-                            "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; phone stolen\"", readmit));
+  table.push_back(operation(Effect::writes, "readmit", "Let a patient whose wallet is an old copy link to this hospital again"_t,
+                            "hospital readmit --dir h1 --patient d077e5ce11a4b0c95f3e --reason \"passport shown; old backup\"", readmit));
 }
 
 }  // namespace caduceus

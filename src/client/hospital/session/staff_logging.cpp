@@ -13,7 +13,7 @@ constexpr std::string_view unlogged_options =
     " dir json lang passphrase-file passphrase-fd offline known cursor quick newest most id unconfirmed ";
 // The texts and paths whose values are logged. Numbers and choices always are.
 constexpr std::string_view logged_values =
-    " account action after before born date dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
+    " account action after born date dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
 
 bool is_listed_option(std::string_view list, const std::string& key) { return list.find(" " + key + " ") != std::string_view::npos; }
 
@@ -146,10 +146,8 @@ std::string LoggedOptions::details() const {
 std::set<Identity> LoggedOptions::patients() const {
   constexpr std::size_t whole_name = 20;
   std::set<Identity> found;
-  for (const std::string_view key : {"patient", "before"}) {
-    const auto patient = patient_in(value_of(key));
-    if (patient && patient->name.value.size() == whole_name) found.insert(*patient);
-  }
+  const auto patient = patient_in(value_of("patient"));
+  if (patient && patient->name.value.size() == whole_name) found.insert(*patient);
   return found;
 }
 
