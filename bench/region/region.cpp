@@ -171,7 +171,7 @@ class Region {
     TRY_VOID(invite("writer", "doctor", "h1", "--name writer"));
     TRY_VOID(invite("reader", "doctor", "h2", "--name reader"));
     for (std::size_t round = 0; round < grants_.size(); ++round) {
-      TRY_VOID(invite(patient_name(round), "patient", "h1", "--known-as " + full_name()));
+      TRY_VOID(invite(patient_name(round), "patient", "h1", "--yes --known-as " + full_name()));
       TRY(const std::string write, writing(round, own_records));
       TRY_VOID(net_.run("writer", write));
     }

@@ -40,7 +40,7 @@ struct PaperOrderOutput {
   CADUCEUS_KEYS(PaperOrderOutput, order);
 };
 
-Result<Reported<PaperOrderOutput>> report_paper_order(const Desk& desk, const roles::OrderOutcome& outcome) {
+Result<Reported<PaperOrderOutput>> report_paper_order(Desk& desk, const roles::OrderOutcome& outcome) {
   TRY_VOID(changed_patient(outcome.numbers));
   if (!outcome.order) return tl::unexpected(Failure::of(Reject::reply_kind));
   Reported report(PaperOrderOutput{order_row(desk, *outcome.order)});

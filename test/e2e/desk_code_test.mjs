@@ -10,7 +10,7 @@ import { untilPublished, writeNote } from './notes.mjs';
 const net = new Devnet({ ...forTest('desk_code'), keepsAuthority: true });
 const app = (folder, ...args) => net.of(folder, 'patient', ...args);
 const invite = async (hospital, ...args) => (await net.of(hospital, 'hospital', 'invite', '--role', 'patient', ...args)).invitation;
-const inviteNew = (hospital, name) => invite(hospital, '--known-as', name, '--born', '1980-03-02');
+const inviteNew = (hospital, name) => invite(hospital, '--known-as', name, '--born', '1980-03-02', '--yes');
 const inviteAgain = (hospital, patient) => invite(hospital, '--patient', patient, '--reason', 'passport shown');
 const has = (folder, { htxm }) =>
   eventually(`${folder} has the record`, async () => (await app(folder, 'records')).records.find((one) => one.htxm === htxm));

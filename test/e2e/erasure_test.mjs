@@ -71,7 +71,10 @@ async function undoOperatorsErasure(clerk, record) {
   assert.deepEqual([made.erased, made.order.state, await stateOf(record)], [false, 'approved', 'hidden']);
   await hospital('cancel-order', '--order', made.order.order);
   expectWhole(await chart());
-  const notice = (await hospital('records')).records.find((one) => one.title.includes('has requested a change'));
+  const notice = await eventually('the patient has a notice', async () => {
+    await patient('sync');
+    return (await patient('records')).records.find((one) => one.title.includes('has requested a change'));
+  });
   await assert.rejects(hospital('erase', '--record', notice.htxm, '--reason', 'tidying up'), /only be destroyed with --immediately/);
 }
 
@@ -135,7 +138,7 @@ await runAndReset(net, async () => {
   expectWhole(await chart());
   await eventually('the wallet has the record back', async () => (await patient('sync')) && (await inWallet(allergy)) !== 'erased');
 
-  await hospital('erase', '--record', stop, '--reason', 'newer than the backup');
+  await eventually('an erasure is ordered', () => hospital('erase', '--record', stop, '--reason', 'newer than the backup'));
   // An erasure is answered once the journal has all that was queued.
   await eventually('the rejection is on SUP', () => hospital('erase', '--immediately', '--record', misfiled, '--reason', 'again'));
   const again = await restore();
@@ -147,6 +150,6 @@ await runAndReset(net, async () => {
   await net.start('h1');
   const isWarned = async () => (await hospital('status')).warnings.some((one) => one.includes(stop.slice(0, 16)));
   await eventually('the status names the cancelled erasure', isWarned);
-  await hospital('erase', '--record', stop, '--reason', 'ordered again');
+  await eventually('it is ordered again', () => hospital('erase', '--record', stop, '--reason', 'after the restore'));
   assert.ok(!(await isWarned()));
 });

@@ -252,7 +252,9 @@ async function inviting() {
   await ann.confirm('Invite anyway');
   await ann.sees('It works once');
   await look(ann, 'invitation');
-  const { namesakes, invitation } = await hospital('invite', '--role', 'patient', ...rosa);
+  for (const person of [rosa, ['--known-as', 'Rosa Lindquist', '--born', '1948-01-31'], ['--known-as', 'Rosa Lindqvist']])
+    await assert.rejects(hospital('invite', '--role', 'patient', ...person), /--patient.*--yes/);
+  const { namesakes, invitation } = await hospital('invite', '--role', 'patient', ...rosa, '--yes');
   assert.equal(namesakes.length, 2);
   assert.equal((await hospital('invitations')).invitations.length, 3);
   await net.of('newcomer', 'patient', 'start', invitation);

@@ -19,7 +19,7 @@ const screenshots = process.argv[3] ?? process.env.SCREENSHOTS;
 const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
 const sample = (name) => beside(`../documents/${name}`);
 const python = (...args) => promisify(execFile)('python3', args);
-const invite = (name) => net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', name, '--born', '1941-05-14');
+const invite = (name) => net.of('h1', 'hospital', 'invite', '--role', 'patient', '--known-as', name, '--born', '1941-05-14', '--yes');
 const nora = (...args) => net.of('nora', 'patient', ...args);
 const adding = (file) => ['document', 'add', file, '--hospital', 'h1', '--title', 'Seaview Clinic'];
 const lines = (chart, key) => chart[key].map((one) => one.text).join('\n');

@@ -55,7 +55,7 @@ export class Pilot {
   }
 
   async enrol(folder, { name, born, number }) {
-    await this.hospital(`invite --role patient --born ${born} --number ${number} --out ${folder}.invitation --known-as`, name);
+    await this.hospital(`invite --yes --role patient --born ${born} --number ${number} --out ${folder}.invitation --known-as`, name);
     await this.as(folder, `patient start ${folder}.invitation`);
   }
 

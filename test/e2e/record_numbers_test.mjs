@@ -22,7 +22,7 @@ const net = new WithPortal(forTest('record_numbers'));
 const desk = (...args) => net.of('h1', 'hospital', ...args);
 const app = (folder, ...args) => net.of(folder, 'patient', ...args);
 const invite = async (...args) => (await desk('invite', '--role', 'patient', ...args)).invitation;
-const inviteNew = (name, number) => invite('--known-as', name, '--born', '1980-03-02', '--number', number);
+const inviteNew = (name, number, ...more) => invite('--known-as', name, '--born', '1980-03-02', '--number', number, ...more);
 const whose = async (number) => (await desk('numbers', '--number', number)).patients.find((one) => one.joined)?.patient;
 
 async function approvePending() {
@@ -77,7 +77,7 @@ async function newKeys(patient) {
 }
 
 async function oneOfTwoEntries() {
-  const { identity } = await app('tom-again', 'start', await inviteNew('Tom Roe', '009'));
+  const { identity } = await app('tom-again', 'start', await inviteNew('Tom Roe', '009', '--yes'));
   await app('tom', 'use-code', await invite('--patient', identity, '--reason', 'registered twice'), '--yes');
   assert.equal(await whose('009'), await whose('002'));
 }

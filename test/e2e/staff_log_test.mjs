@@ -40,7 +40,7 @@ async function atTheDesk() {
   ann = invited.identity;
   await net.of('ann', 'patient', 'start', invited.invitation);
   await net.of('dr-lee', 'doctor', 'write', '--patient', net.path('ann', 'card'), '--title', 'Serology', net.path('note.txt'));
-  await clerk('invite', person); // a namesake's invitation is not about Ann
+  await clerk('invite', { ...person, yes: true }); // a namesake's invitation is not about Ann
   for (let i = 0; i < 5; ++i) {
     assert.equal((await clerk('records', { title: 'Serology' })).records.length, 1);
     assert.equal((await clerk('staff-log')).status, 403);

@@ -68,6 +68,7 @@ export const fixedFaults: Record<string, string> = {
   "An operator's erasure can be undone.": 'join; feed via=put kind=allergy label=none; erase by=operator; undoErasure',
   'An erasure that waits for approval outlasts a corrected name and new keys.':
     'join; feed via=put kind=allergy label=none; erase by=clerk; rename; restoreAccess',
+  'A registered patient is not invited as a new one without a confirmation.': 'join; inviteTwice',
 
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;

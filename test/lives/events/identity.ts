@@ -14,7 +14,8 @@ const representativeOf = (person: Person) =>
 
 async function invite(family: Family, person: Person, at: Hospital, isRegistered: boolean) {
   const { name, born, number } = family.subject(person, at);
-  const who = isRegistered ? { patient: family.identityOf(person, at), reason } : { 'known-as': name, born, number: [number] };
+  // The people of different lives share given names and birth dates.
+  const who = isRegistered ? { patient: family.identityOf(person, at), reason } : { 'known-as': name, born, number: [number], yes: true };
   // A hospital that was added in the app lacks the date of birth, from which it works out when a parent stops acting.
   if (isRegistered && person.parentActsUntil !== undefined && !person.links.get(at)?.hasNumber)
     await family.operator(at).do('hospital name-patient', { patient: family.identityOf(person, at), 'known-as': name, born });

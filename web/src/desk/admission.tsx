@@ -35,12 +35,13 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
   const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
   const meant = useMeant(useSettled(name));
   const registered = (meant.found ?? []).filter((one) => !one.replaced_by);
-  const invite = async () => {
-    const { report } = await call("invite", { role: "patient", "known-as": name.trim(), born: born || undefined, number, ...appointment });
+  const person = { "known-as": name.trim(), born: born || undefined };
+  const invite = async (yes?: true) => {
+    const { report } = await call("invite", { role: "patient", ...person, number, ...appointment, yes });
     onMade(report, name);
   };
   const check = async () => {
-    const found = born ? (await call("namesakes", { "known-as": name.trim(), born })).report.namesakes : [];
+    const found = (await call("namesakes", person)).report.namesakes;
     return found.length > 0 ? setNamesakes(found) : invite();
   };
   return (
@@ -63,7 +64,7 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
           <Notice tone="warning">{say("namesake_why")}</Notice>
           <RegisteredPatients of={namesakes} people={people} />
           <div class="actions">
-            <Button onPress={invite}>{say("invite_anyway")}</Button>
+            <Button onPress={() => invite(true)}>{say("invite_anyway")}</Button>
           </div>
         </Dialog>
       )}

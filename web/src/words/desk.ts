@@ -95,7 +95,7 @@ export const { say, tell, table } = wordsOf({
   her_name_hint: ["As on their identity document. Only this hospital keeps it.", "与证件一致，仅保存在本院。"],
   born: ["Born", "出生日期"],
   namesake: ["This patient may be registered already", "该患者可能已登记"],
-  namesake_why: ["The name and date of birth match. If it is the same person, choose them below. A second entry starts a separate chart, without the earlier allergies and medicines.", "姓名和出生日期均相同。如果是同一人，请在下方选择。重复登记会另建一份档案，其中没有此前的过敏和用药记录。"],
+  namesake_why: ["A registered patient has the same or a similar name. If it is the same person, choose them below. A second entry starts a separate chart, without the earlier allergies and medicines.", "已登记的患者中有人姓名相同或相近。如果是同一人，请在下方选择。重复登记会另建一份档案，其中没有此前的过敏和用药记录。"],
   invite_anyway: ["Invite anyway", "仍然邀请"],
   make_invitation: ["Make the invitation", "生成邀请"],
   invite_doctor_why: ["The invitation lets a doctor work for this hospital.", "医生凭邀请即可在本院工作。"],

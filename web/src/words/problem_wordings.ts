@@ -433,6 +433,10 @@ export const table: Record<string, Text> = {
       "A restore from a backup has cancelled the erasure of these records, so doctors can read them again: {0}. Ask the operator to order those that still apply again.",
       "从备份恢复后，以下病历的删除申请已被取消，医生又可以查看：{0}。如仍需删除，请联系运维人员重新申请。",
     ],
+  "{0} Invite the same person with --patient, or add --yes if this is somebody else": [
+    "{0} Try again to choose between the two.",
+    "{0}请重试，以确认是否为同一人。",
+  ],
   "--number needs --known-as or --patient": ["enter the patient's name with the number", "填写病历号时请同时填写患者姓名"],
 
   // The console's warnings. Their commands are in the technical details.

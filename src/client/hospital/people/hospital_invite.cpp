@@ -196,14 +196,12 @@ void say_invited_patient(const InvitedPatient& invited, const Identity& hospital
   report.say(in_words(speaker.language(), report.output.representative.emplace(representative_output(*invited.appointment, hospital))));
 }
 
-// Adds the invitation to the unused ones, and warns of the newcomer's namesakes.
-Result<void> list_invitation(const HospitalFolder& folder, const InNetwork& known, const MemberSecrets& hospital,
-                             const roles::NamePatient& newcomer, const Speaker& speaker, Reported<MadeInvitation>& report) {
+// Returns a way to ask for namesakes and to list an invitation. REQUIRES: the arguments outlive it.
+OwnNode node_or_its_tables(RecordsClient& node, const HospitalFolder& folder, const MemberSecrets& hospital) {
   const Identity& self = hospital.known.identity;
-  RecordsClient node(known.network, hospital.credentials());
   const Result<void> reached = node.reach(self);
   // Without a running node, the two requests are handled on its tables here.
-  const auto from_disk = [&](const roles::RecordRequest& request) -> Result<roles::RecordResponse> {
+  const auto from_disk = [&folder, &hospital, self, reached](const roles::RecordRequest& request) -> Result<roles::RecordResponse> {
     roles::RecordResponse response = roles::still_indexing();
     SystemRandom random;
     const auto serve = [&](roles::WriteSet& step) -> Checked<void> {
@@ -219,10 +217,19 @@ Result<void> list_invitation(const HospitalFolder& folder, const InNetwork& know
     while (roles::must_ask_again(request, response)) TRY_VOID(step_without_node(folder, hospital, reached.error(), serve));
     return roles::as_sent(request.row()->envelope, std::move(response));
   };
-  const OwnNode console = reached ? OwnNode(node, self) : OwnNode(from_disk, self);
-  TRY_VOID(console.ask(roles::PendingInvitation{newcomer.patient, report.output.expires}));
-  TRY(report.output.namesakes, warn_of_namesakes(console, newcomer, speaker, report));
-  return {};
+  return reached ? OwnNode(node, self) : OwnNode(from_disk, self);
+}
+
+// Returns the registered patients who may be the new one. Failure: there are some, or that is unknown, and --yes was not given.
+Result<std::vector<NamesakeRow>> confirmed_namesakes(const HospitalFolder& folder, const std::optional<InNetwork>& known,
+                                                     const MemberSecrets& hospital, const InviteInput& input) {
+  if (!known || input.person.known_as.value.empty()) return std::vector<NamesakeRow>();
+  RecordsClient node(known->network, hospital.credentials());
+  auto found = find_namesakes(node_or_its_tables(node, folder, hospital), input.person);
+  if (input.is_confirmed) return found.value_or(std::vector<NamesakeRow>());
+  if (!found) return failure("nobody was invited, because the register could not be checked for namesakes: {0}"_t, {found.error()});
+  if (found->empty()) return found;
+  return failure("{0} Invite the same person with --patient, or add --yes if this is somebody else"_t, {namesake_warning(found->front())});
 }
 
 // Gives a doctor the licence for his first device.
@@ -283,6 +290,7 @@ void InviteInput::declare(const Command& command) {
       .needs(registered);
   command.add_option("--number", numbers, "The patient's medical record number: SYSTEM|VALUE, or VALUE in the first declared system"_t);
   representative.declare(command);
+  command.add_flag("--yes", is_confirmed, "Invite a new patient although a registered one has the same or a similar name"_t);
   command.add_option("--out", out, "Save the invitation to this file; deliver it over a private channel"_t).makes_file().for_operator();
 }
 
@@ -320,6 +328,7 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
   TRY_VOID(input.check(folder));
   TRY(const auto known, find_network(folder, self));
   TRY(const InvitedPatient invited, invited_patient(known, hospital, input));
+  TRY(auto namesakes, confirmed_namesakes(folder, known, hospital, input));
   TRY(GivenToken found, get_token(known, hospital, input));
   Invitation& given = found.token;
   TRY_VOID(register_profession(folder, hospital, given.identity, input.doctor));
@@ -361,10 +370,12 @@ Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const Memb
     report.output.link = link;
     report.say(speaker.say("On a phone the patient needs only this link: {0}"_t, {link}));
   }
-  const auto listed = list_invitation(folder, *known, hospital, {given.identity, input.person}, speaker, report);
+  for (const NamesakeRow& one : namesakes) report.say("! " + speaker.say(namesake_warning(one)));
+  report.output.namesakes = std::move(namesakes);
+  RecordsClient node(known->network, hospital.credentials());
+  const auto listed = node_or_its_tables(node, folder, hospital).ask(roles::PendingInvitation{given.identity, given.expires});
   if (!listed)
-    report.troubles.push_back(
-        Message("The invitation is valid, but was not checked for namesakes or added to the list of invitations: {0}"_t, {listed.error()}));
+    report.troubles.push_back(Message("The invitation is valid, but was not added to the list of invitations: {0}"_t, {listed.error()}));
   return report;
 }
 
@@ -409,6 +420,7 @@ Result<MadeInvitation> invite_person(const HospitalFolder& folder, const MemberS
   const roles::StatedPerson stated = roles::StatedPerson::of(person);
   InviteInput input;
   input.role = "patient";
+  input.is_confirmed = true;  // A system tells its patients apart by their numbers, and cannot be asked.
   // The register has whole dates only.
   input.person = {{shown_text(person.name(), 256)}, {stated.born.value.size() == 10 ? stated.born.value : ""}};
   const roles::MedicalRecordNumbers numbers = roles::declared_numbers(stated.numbers, systems);

@@ -24,6 +24,7 @@ struct InviteInput {
   std::uint64_t days = 365;
   std::string authority;
   std::filesystem::path out;
+  bool is_confirmed = false;  // the person is none of their namesakes
 
   void declare(const Command& command);
   // Says at once what is wrong, before anybody is asked.
@@ -44,7 +45,7 @@ struct MadeInvitation {
 // new hospitals theirs, too. A doctor gets his licence with it, whose copy is kept among the others; a
 // patient's name is kept in the node's tables, whether the node runs or not. A hospital that is in no network yet gives
 // the token alone, for caduceus enrol. Errors: as the authority or the node refuses it; --out is there already; a name that cannot be
-// kept. With the desk of an `account`, a patient's code goes through the table of orders.
+// kept; a namesake that is not confirmed. With the desk of an `account`, a patient's code goes through the table of orders.
 [[nodiscard]] Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,
                                                       const Speaker& speaker, Desk* account = nullptr);
 [[nodiscard]] Result<Reported<MadeInvitation>> invite_approved_doctor(const Desk& desk, const roles::InviteDoctor& order);

@@ -13,7 +13,7 @@ struct NamesakesInput {
 
   void declare(const Command& command) {
     command.add_option("--known-as", name.known_as.value, "The name to look for; case, accents and word order are ignored"_t).required();
-    command.add_option("--born", name.born.value, "The birth date to look for: 1950-03-02"_t).is_date().required();
+    command.add_option("--born", name.born.value, "The birth date to look for: 1950-03-02"_t).is_date();
   }
 };
 
@@ -38,7 +38,8 @@ struct UnusedInvitations {
 Result<Reported<HospitalNamesakes>> show_namesakes(Desk& desk, const NamesakesInput& input) {
   if (const auto valid = roles::check(input.name, wall_clock()); !valid) return failure("the patient's name"_t, valid.error());
   Reported<HospitalNamesakes> report;
-  TRY(report.output.namesakes, warn_of_namesakes({desk.records(), desk.self()}, {{}, input.name}, Speaker(desk.language()), report));
+  TRY(report.output.namesakes, find_namesakes({desk.records(), desk.self()}, input.name));
+  for (const NamesakeRow& one : report.output.namesakes) report.say("! " + desk.say(namesake_warning(one)));
   if (report.output.namesakes.empty()) report.say(desk.say("no patient has this name and birth date"_t));
   return report;
 }
@@ -83,25 +84,27 @@ Result<Reported<UnusedInvitations>> show_invitations(Desk& desk, const NoInput& 
 
 }  // namespace
 
-Result<std::vector<NamesakeRow>> warn_of_namesakes(const OwnNode& node, const roles::NamePatient& newcomer, const Speaker& speaker,
-                                                   Report& report) {
+Result<std::vector<NamesakeRow>> find_namesakes(const OwnNode& node, const roles::PatientName& person) {
+  TRY(const auto found, list_rows(node, roles::ListNamesakes{person}));
   std::vector<NamesakeRow> rows;
-  if (newcomer.name.born.value.empty()) return rows;
-  TRY(const auto found, list_rows(node, roles::ListNamesakes{newcomer.name}));
-  for (const roles::NamePatient& one : found) {
-    if (one.patient == newcomer.patient) continue;
-    rows.push_back({to_string(one.patient), one.name.known_as.value, one.name.born.value});
-    report.say("! " + speaker.say("{0}, born {1}, is already registered as {2}. A second invitation starts a separate chart."_t,
-                                  {one_line(one.name.known_as.value), one.name.born.value, plain_name(one.patient)}));
-  }
+  rows.reserve(found.size());
+  for (const roles::NamePatient& one : found) rows.push_back({to_string(one.patient), one.name.known_as.value, one.name.born.value});
   return rows;
+}
+
+Message namesake_warning(const NamesakeRow& namesake) {
+  const std::string id = plain_name(patient_in(namesake.patient).value());
+  return Message(namesake.born.empty()
+                     ? "{0} is already registered as {2}, without a birth date. A second invitation starts a separate chart."_t
+                     : "{0}, born {1}, is already registered as {2}. A second invitation starts a separate chart."_t,
+                 {one_line(namesake.known_as), namesake.born, id});
 }
 
 void add_invitation_lists(std::vector<Operation<Desk>>& table) {
   table.push_back(operation(Effect::reads, "invitations", "List unused invitations for patients and doctors"_t,
                             "hospital invitations --dir h1", show_invitations)
                       .open_to(LeastRole::any_staff));
-  table.push_back(operation(Effect::reads, "namesakes", "Find registered patients with the same name and birth date"_t,
+  table.push_back(operation(Effect::reads, "namesakes", "Find registered patients who may be the same person"_t,
                             "hospital namesakes --dir h1 --known-as \"Ann Lee\" --born 1950-03-02", show_namesakes)
                       .open_to(LeastRole::any_staff));
 }

@@ -1,7 +1,6 @@
 // caduceus hospital invitations, namesakes: who was invited and has not come, and who may be registered already.
 #pragma once
 
-#include "client/consortium/speaker.h"
 #include "client/hospital/session/desk.h"
 #include "client/hospital/session/own_node.h"
 
@@ -12,8 +11,9 @@ struct NamesakeRow {
   CADUCEUS_KEYS(NamesakeRow, patient, known_as, born);
 };
 
-// Returns the other patients with the newcomer's name and birth date, and adds a warning about each to the report.
-[[nodiscard]] Result<std::vector<NamesakeRow>> warn_of_namesakes(const OwnNode& node, const roles::NamePatient& newcomer,
-                                                                 const Speaker& speaker, Report& report);
+// Returns the registered patients who may be this person.
+[[nodiscard]] Result<std::vector<NamesakeRow>> find_namesakes(const OwnNode& node, const roles::PatientName& person);
+// Returns "Ann Lee, born 1950-03-02, is already registered as …".
+[[nodiscard]] Message namesake_warning(const NamesakeRow& namesake);
 
 }  // namespace caduceus

@@ -60,7 +60,7 @@ struct DecidedOrder {
   CADUCEUS_KEYS(DecidedOrder, order, invitation);
 };
 
-Result<Reported<DecidedOrder>> report_decision(const Desk& desk, const roles::OrderOutcome& outcome, Report before = {}) {
+Result<Reported<DecidedOrder>> report_decision(Desk& desk, const roles::OrderOutcome& outcome, Report before = {}) {
   TRY_VOID(changed_patient(outcome.numbers));
   if (!outcome.order) return tl::unexpected(Failure::of(Reject::reply_kind));
   Reported report(DecidedOrder{order_row(desk, *outcome.order)});

@@ -13,6 +13,13 @@ std::string actor_in_words(const Desk& desk, const roles::StaffActor& actor) {
   return actor.account.value.empty() ? std::string(("the operator"_t).in(desk.language())) : actor.person();
 }
 
+// Returns "Ann Lee (d077e5ce11a4b0c95f3e)", or only the id if the node does not tell the name.
+std::string registered_patient_in_words(Desk& desk, const Identity& patient) {
+  const auto found = described_patients(desk, {patient});
+  const auto name = found && !found->empty() ? found->front().name : std::nullopt;
+  return name ? one_line(name->known_as.value) + " (" + plain_name(patient) + ")" : plain_name(patient);
+}
+
 }  // namespace
 
 Result<roles::OrderId> order_id_in(const std::string& text) {
@@ -21,7 +28,7 @@ Result<roles::OrderId> order_id_in(const std::string& text) {
   return *id;
 }
 
-OrderRow order_row(const Desk& desk, const roles::Order& order) {
+OrderRow order_row(Desk& desk, const roles::Order& order) {
   OrderRow row;
   row.order = to_hex(encode(order.id));
   row.kind = roles::order_kind(order.change);
@@ -29,7 +36,7 @@ OrderRow order_row(const Desk& desk, const roles::Order& order) {
   row.sentence = roles::describe_change(order.change, desk.language());
   if (order.namesake) {
     constexpr Wording warning = "Check first: the registered patient {0} may be the same person. {1}"_t;
-    row.sentence = fill_places(warning.in(desk.language()), std::array{plain_name(*order.namesake), row.sentence});
+    row.sentence = fill_places(warning.in(desk.language()), std::array{registered_patient_in_words(desk, *order.namesake), row.sentence});
   }
   (order.subject.role == Role::patient ? row.patient : row.doctor) = to_string(order.subject);
   if (const auto* const paper = std::get_if<roles::EnrolOnPaper>(&order.change); paper != nullptr && paper->name && !paper->keys)

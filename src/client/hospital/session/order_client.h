@@ -32,7 +32,7 @@ struct OrderRow {
                 objected, decided_by, may_approve);
 };
 [[nodiscard]] Result<roles::OrderId> order_id_in(const std::string& text);
-[[nodiscard]] OrderRow order_row(const Desk& desk, const roles::Order& order);
+[[nodiscard]] OrderRow order_row(Desk& desk, const roles::Order& order);
 void say_order(const Desk& desk, const OrderRow& row, Report& report);
 
 // Does Desk::ask(), but fails by name if the hospital has no node yet.

@@ -110,7 +110,7 @@ Result<Report> run_logged_change(Desk& desk, const std::string& action, const Lo
   event.outcome = roles::StaffOutcome::failed;
   if (report) {
     note_staff_outcome(*report, options, event);
-    // An invitation only warns of namesakes, and its `identity` is no second person if it is for a registered patient.
+    // An invitation is not about the namesakes that it lists, and its `identity` is no second person if it is for a registered patient.
     patients.merge(patients_shown_in(*report, " namesakes identity "));
     if (patients.empty()) patients = patients_shown_in(*report, " namesakes ");
   }

@@ -126,7 +126,7 @@ struct ListInvitations {
   static auto fields(auto& self, auto visit) { return visit(self.cursor); }
 };
 
-// Lists the registered patients who have this birth date, and a name that may be the same person's.
+// Lists the registered patients whose name and birth date may be the same person's.
 struct ListNamesakes {
   PatientName name;
   ConsoleCursor cursor{};

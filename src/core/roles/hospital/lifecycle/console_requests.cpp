@@ -1,5 +1,4 @@
 // Handles the admin console's requests that need several topics: reviews, invitations, and the revision by which it notices changes.
-#include "core/clinical/read/person.h"
 #include "core/roles/hospital/audit/emergency_review.h"
 #include "core/roles/hospital/lifecycle/console_indexes.h"
 #include "core/roles/hospital/lifecycle/orders.h"
@@ -53,19 +52,6 @@ Checked<ConsolePage<CancelledErasure>> handle(const RequestContext& context, con
   // The rest of the journal may show that an erasure was undone. The node's status must not wait for that.
   if (position_in_journal(context.step).is_restored) return ConsolePage<CancelledErasure>();
   return list_cancelled_erasures(context.step, request, context.now);
-}
-
-Checked<ConsolePage<NamePatient>> handle(const RequestContext& context, const ListNamesakes& request) {
-  ConsolePage<NamePatient> page;
-  if (request.name.born.value.empty()) return page;
-  for (const auto& row : read_page(context.step, patients_by_birth, encode(request.name.born), request.cursor, page.next)) {
-    const Identity& patient = row.first.second;
-    const auto known = context.step.get(names_of_patients, patient);
-    if (!known || known->born != request.name.born) continue;  // the date was corrected
-    if (clinical::is_similar_name(known->known_as.value, request.name.known_as.value) && is_in_register(context.step, patient))
-      page.rows.items.push_back({patient, *known});
-  }
-  return page;
 }
 
 }  // namespace caduceus::roles

@@ -2,20 +2,17 @@
 
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
+#include "core/roles/hospital/lifecycle/namesakes.h"
 #include "core/roles/hospital/lifecycle/paper_orders.h"
-#include "core/roles/hospital/lifecycle/register_search.h"
 #include "core/roles/hospital/lifecycle/standings.h"
 #include "core/roles/hospital/members/hospital_enrolment.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/patients/invitations.h"
-#include "core/roles/hospital/patients/name_variants.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/patients/numbers.h"
 #include "core/roles/hospital/patients/representatives.h"
 #include "core/roles/hospital/records/hidden_records.h"
 #include "core/roles/hospital/records/holds.h"
-#include "core/roles/hospital/records/search_index.h"
-#include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/name_changes.h"
 
 namespace caduceus::roles {
@@ -29,22 +26,6 @@ PatientName invited_name(const WriteSet& step, const InvitePatient& invitation) 
   return invitation.patient == invitation.newcomer ? invitation.name.value_or(PatientName{}) : entry_name(step, invitation.patient);
 }
 
-// Returns the entries with this birth date or none. Where those fill more than a page, the name finds the rest.
-std::set<Identity> possible_namesakes(const WriteSet& step, const PatientName& person) {
-  std::set<Identity> all;
-  ConsoleCursor more;
-  for (const Text<0, 10>& born : {person.born, Text<0, 10>{}}) {
-    for (const auto& row : read_page(step, patients_by_birth, encode(born), {}, more)) all.insert(row.first.second);
-  }
-  SearchPatients search{.name = {person.known_as.value}};
-  for (bool is_all = more.value.empty() || !has_search_index(step); !is_all; is_all = search.cursor.value.empty()) {
-    const auto page = search_patients(step, search);
-    for (const FoundPatient& one : page.rows.items) all.insert(one.patient);
-    search.cursor = page.next;
-  }
-  return all;
-}
-
 std::optional<Identity> linked_namesake(const WriteSet& step, const Identity& patient, const PatientName& person) {
   if (person.known_as.value.empty()) return std::nullopt;
   std::set<Identity> others = possible_namesakes(step, person);
@@ -52,16 +33,11 @@ std::optional<Identity> linked_namesake(const WriteSet& step, const Identity& pa
   std::optional<Identity> found;
   for (const Identity& other : others) {
     const PatientName known = entry_name(step, other);
-    const std::string& theirs = known.known_as.value;
-    const bool is_dated = !known.born.value.empty();
-    if (is_dated && known.born != person.born) continue;
-    // Without a date, a variant could be anybody with the same given name.
-    if (!clinical::is_similar_name(person.known_as.value, theirs) && !(is_dated && has_name_variant(person.known_as.value, {&theirs, 1})))
-      continue;
+    if (!may_be_same_person(person, known)) continue;
     // After a restore, the entry stays with replaced keys until the new ones have linked.
     const Identity present = present_name(step, other);
     if ((present != other && step.get(names_of_patients, present)) || !has_link_or_records(step, other)) continue;
-    if (is_dated && is_same_person(person, known)) return other;
+    if (!known.born.value.empty() && is_same_person(person, known)) return other;
     found = other;
   }
   return found;

@@ -20,6 +20,7 @@
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/restore/endings_journal.h"
 #include "core/roles/hospital/state/name_changes.h"
+#include "core/roles/hospital/state/plain_handlers.h"
 #include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 
@@ -230,6 +231,28 @@ TEST_F(OrdersTest, AMemberWithoutABirthDateIsANamesakeByNameAlone) {
   while (!build_search_index(view, rng)) {
   }
   EXPECT_EQ(shown(place(colin, first(anns_name, "N"))).told(), ann);
+}
+
+TEST_F(OrdersTest, NearNamesakesAreListedWithOrWithoutABirthDate) {
+  for (const PatientName& person :
+       {PatientName{{"Rosa Lindqvist"}, {"1908-01-31"}}, PatientName{{"Walter Grün"}, {"1902-02-02"}}, PatientName{{"Mina Torres"}, {}}})
+    place(colin, first(person));
+  while (!build_search_index(view, rng)) {
+  }
+  const auto found = [&](const std::string& name, const std::string& born) {
+    const auto page = must(handle({view, context.hospital, context.hospital, now, rng}, ListNamesakes{{{name}, {born}}}));
+    std::string names;
+    for (const NamePatient& one : page.rows.items) names += one.name.known_as.value;
+    return names;
+  };
+  EXPECT_EQ(found("Rosa Lindquist", "1908-01-31"), "Rosa Lindqvist");
+  EXPECT_EQ(found("Walter Gruen", "1902-02-02"), "Walter Grün");
+  EXPECT_EQ(found("LINDQVIST, Rosa", ""), "Rosa Lindqvist");
+  EXPECT_EQ(found("Mina Torres", "1905-05-05"), "Mina Torres");
+  EXPECT_EQ(found("Mina Torres", ""), "Mina Torres");
+  EXPECT_EQ(found("Rosa Lindqvist", "1908-01-30"), "");
+  EXPECT_EQ(found("Greta Lindqvist", "1908-01-31"), "") << "a twin";
+  EXPECT_EQ(found("Mina Berg", "1905-05-05"), "");
 }
 
 TEST_F(OrdersTest, ANumberKeepsTheWordOrderUnderWhichItWasChecked) {
