@@ -66,8 +66,7 @@ export const fixedFaults: Record<string, string> = {
 
   // Orders at the front desk
   "An operator's erasure can be undone.": 'join; feed via=put kind=allergy label=none; erase by=operator; undoErasure',
-  'An erasure that waits for approval outlasts a corrected name and new keys.':
-    'join; feed via=put kind=allergy label=none; erase by=clerk; rename; restoreAccess',
+  'An erasure that waits for approval outlasts a corrected name.': 'join; feed via=put kind=allergy label=none; erase by=clerk; rename',
   'A registered patient is not invited as a new one without a confirmation.': 'join; inviteTwice',
 
   // Quotas and reports

@@ -66,9 +66,7 @@ export const staffEvents: Events = {
         .flatMap((fact) => storedOf(fact).filter((record) => record.role === 'stop' || fact.records.length === 1))
         .filter((record) => hospitalsOf(family.truth, person).includes(record.hospital) && family.filed.has(record))
         .flatMap((record) =>
-          erasers.map((by) =>
-            choice({ record: record.id, by }, () => erase(family, record, by), record.role === 'stop' ? 4 : 1),
-          ),
+          erasers.map((by) => choice({ record: record.id, by }, () => erase(family, record, by), record.role === 'stop' ? 4 : 1)),
         ),
   },
   approveErasure: {

@@ -424,10 +424,6 @@ export const table: Record<string, Text> = {
     "this kind of number is not set up: ask the operator",
     "尚未设置此类编号：请联系运维人员",
   ],
-  "the records are registered under {0}, but the new id under {1}: check both ids, and add --yes if they are one person's": [
-    "the records are registered under {0}, but the new id under {1}: check that they are the same person",
-    "病历登记在{0}名下，新身份却登记为{1}：请核实是否为同一个人",
-  ],
   "A restore has cancelled the erasure of these records, so doctors can read them again: {0}. Where it still applies, order it again with caduceus hospital erase --record":
     [
       "A restore from a backup has cancelled the erasure of these records, so doctors can read them again: {0}. Ask the operator to order those that still apply again.",

@@ -8,10 +8,7 @@ export const { say, tell, table } = wordsOf({
   entered_by: ["Entered by {name} · {time}", "经办人：{name} · {time}"],
   is_hidden: ["Doctors cannot read this record now, even in an emergency.", "目前医生无法查看这份病历，急救时也不能。"],
   needs_approval: ["It goes ahead only if a second member of staff approves it.", "须经另一位工作人员批准才会执行。"],
-  is_approved: [
-    "The hospital has approved it. To stop it, contact the hospital now.",
-    "医院已批准。如要阻止，请立即联系医院。",
-  ],
+  is_approved: ["The hospital has approved it. To stop it, contact the hospital now.", "医院已批准。如要阻止，请立即联系医院。"],
   final_on: ["It can be undone until {time}.", "{time} 之前仍可撤销。"],
   if_yours: ["If you asked for this, you need not do anything.", "如果是您本人申请的，则无需操作。"],
   object: ["I object", "我不同意"],

@@ -406,7 +406,7 @@ void settle_orders_of(WriteSet& step, const OrderContext& context, const Identit
   }
 }
 
-Checked<void> check_order_of_code(const WriteSet& step, const DeskCode& code, const Identity& user, Time now) {
+Checked<void> check_order_of_code(const WriteSet& step, const DeskCode& code, const Identity& user) {
   const auto order = order_of_newcomer(step, code.newcomer);
   if (!order && !step.get(orders_by_person, {code.newcomer, ordered_code_mark})) return {};  // the command line made it
   if (!order || !order->is_open()) return reject(Reject::token_expired);

@@ -54,7 +54,7 @@ void give_order_notice(WriteSet& step, const OrderContext& context, Order& order
 // Brings the orders about a patient, a doctor or a code's user up to date. It precedes each use of an invitation, and each link.
 void settle_orders_of(WriteSet& step, const OrderContext& context, const Identity& who);
 // Checks that an unused code's order, if it has one, lets it work. Errors: Reject::order_pending, token_expired.
-[[nodiscard]] Checked<void> check_order_of_code(const WriteSet& step, const DeskCode& code, const Identity& user, Time now);
+[[nodiscard]] Checked<void> check_order_of_code(const WriteSet& step, const DeskCode& code, const Identity& user);
 
 // Returns the oldest erasures that are approved and can no longer be undone. An order ends once its record has a receipt.
 [[nodiscard]] std::vector<EraseRecord> due_erasures(WriteSet& step, const OrderContext& context);
