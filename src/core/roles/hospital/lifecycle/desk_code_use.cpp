@@ -42,7 +42,7 @@ CodePreview preview_desk_code(const WriteSet& step, const Identity& hospital, co
     preview.state = code.used_by ? CodeState::used : CodeState::expired;
     return preview;
   }
-  if (check_order_of_code(step, code, code.newcomer, now) == reject(Reject::order_pending)) preview.user = {};
+  if (check_order_of_code(step, code, code.newcomer) == reject(Reject::order_pending)) preview.user = {};
   preview.name = step.get(names_of_patients, code.patient);
   preview.is_returning = code.is_returning();
   preview.appointment = appointment_in_force(step, code.newcomer, now);
@@ -57,7 +57,7 @@ Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const Desk
   // A new patient who has enrolled in time may finish later.
   const bool is_late = code.expires <= now && (code.is_returning() || user != code.newcomer);
   if (is_late || code.is_cancelled) return reject(Reject::token_expired);
-  TRY_VOID(check_order_of_code(step, code, user, now));
+  TRY_VOID(check_order_of_code(step, code, user));
   const bool is_renewed = user == code.patient && appointment_in_force(step, code.newcomer, now);
   if (has_representation_ended(step, user, now) && !is_renewed) return reject(Reject::representation_ended);
   if (user != code.patient) TRY_VOID(check_other_user(step, code, user, hello));
