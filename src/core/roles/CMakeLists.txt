@@ -52,7 +52,7 @@ caduceus_library(hospital_roles
           hospital/lifecycle/console_indexes.h hospital/lifecycle/desk_code_use.h hospital/lifecycle/hospital_readmission.h
           hospital/lifecycle/intake_step.h hospital/lifecycle/order_texts.h hospital/lifecycle/ordered_changes.h hospital/lifecycle/orders.h
           hospital/lifecycle/paper_orders.h hospital/lifecycle/register_search.h hospital/lifecycle/retirement_notices.h
-          hospital/lifecycle/senders.h hospital/lifecycle/staff_activity.h hospital/lifecycle/standings.h
+          hospital/lifecycle/senders.h hospital/lifecycle/staff_activity.h hospital/lifecycle/standings.h hospital/lifecycle/namesakes.h
           hospital/restore/endings_journal.h hospital/restore/handed_patients.h hospital/restore/later_endings.h hospital/restore/progress.h
           hospital/restore/repeated_erasures.h
   SOURCES hospital/state/bars.cpp hospital/state/endings.cpp hospital/state/name_changes.cpp hospital/state/patient_rows.cpp
@@ -86,7 +86,7 @@ caduceus_library(hospital_roles
           hospital/lifecycle/hospital_readmission.cpp hospital/lifecycle/intake_step.cpp hospital/lifecycle/order_texts.cpp
           hospital/lifecycle/ordered_changes.cpp hospital/lifecycle/orders.cpp hospital/lifecycle/paper_orders.cpp
           hospital/lifecycle/register_search.cpp hospital/lifecycle/retirement_notices.cpp hospital/lifecycle/senders.cpp
-          hospital/lifecycle/staff_activity.cpp hospital/lifecycle/standings.cpp
+          hospital/lifecycle/staff_activity.cpp hospital/lifecycle/standings.cpp hospital/lifecycle/namesakes.cpp
           hospital/restore/endings_journal.cpp hospital/restore/handed_patients.cpp hospital/restore/inherited_retirements.cpp
           hospital/restore/later_endings.cpp
           hospital/restore/progress.cpp hospital/restore/repeated_erasures.cpp

@@ -90,7 +90,7 @@
   X(ListUnconfirmed,      ConsolePage<FoundPatient>,      administrator,                 search_index,          15, console, 19) \
   X(PendingInvitation,    Done,                           administrator,                 nothing,               15, console, 4) \
   X(ListInvitations,      ConsolePage<PendingInvitation>, administrator,                 nothing,               15, console, 5) \
-  X(ListNamesakes,        ConsolePage<NamePatient>,       administrator,                 birth_index,           15, console, 6) \
+  X(ListNamesakes,        ConsolePage<NamePatient>,       administrator,                 birth_index | search_index, 15, console, 6) \
   X(KeepDeskCode,         Done,                           administrator,                 nothing,               15, front_desk, 0) \
   X(UseDeskCode,          Done,                           any_patient | former_representative, nothing,               15, front_desk, 1) \
   X(SetRepresentative,    Representation,                 administrator,                 nothing,               15, front_desk, 2) \
@@ -191,6 +191,7 @@
   X(BeginPaperAttempt,    OrderOutcome,                   administrator,                 restore,               15, orders, 5) \
   X(FinishPaperOrder,     OrderOutcome,                   administrator,                 restore,               15, orders, 6) \
   X(ListPaperPatients,    PaperPage,                      administrator,                 restore,               15, orders, 7) \
+  X(ListCancelledErasures, ConsolePage<CancelledErasure>, administrator,                 nothing,               15, consent, 27) \
   /* restore */ \
   X(MakeCheckpoint,       Checkpoint,                     administrator,                 nothing,               60, none, 21) \
   X(StateBackup,          Done,                           administrator,                 nothing,               15, none, 70) \

@@ -59,6 +59,7 @@
   X(92, last_excerpt_reads, backed_up)         \
   X(87, damaged_records, backed_up)            \
   X(88, scrub_cursor, backed_up)               \
+  X(47, cancelled_erasures, backed_up)         \
   X(50, orders, backed_up)                     \
   X(51, order_lists, backed_up)                \
   X(52, orders_by_person, backed_up)           \
