@@ -40,9 +40,6 @@ const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': patter
 const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
   steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
 const newKeys = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'];
-const carerChanges = ['endRepresentation', 'mistakeCarer', 'withdrawCarer'];
-const changesEntry = ({ event, args }: Step) =>
-  [...newKeys, ...carerChanges, 'visitDesk', 'rename', 'register'].includes(event) || (event === 'addHospital' && args.how === 'desk');
 const keyChanges = (sighting: Sighting) => stepsOf(sighting, ...newKeys);
 const hasNewKeysSince = (id: number, sighting: Sighting) => keyChanges(sighting).some((step) => step.id > id);
 /** The doctor has read the record under earlier keys. A hospital keeps those until the patient visits it. */
@@ -156,8 +153,7 @@ export const knownFaults: KnownFault[] = [
     id: 'erased-stop',
     what: 'A medicine or diagnosis whose stop was erased looks plainly current again.',
     patterns: { 'looks current': about(({ role, erasure }) => role === 'stop' && erasure) },
-    example:
-      'join; write by=staff-h1 kind=medicine label=none; stop by=staff-h1; consent to=staff-h2 follows=yes; erase record=3 by=operator',
+    example: 'join; write by=staff-h1 kind=medicine label=none; stop by=staff-h1; consent to=staff-h2 follows=yes; erase record=3 by=force',
   },
   {
     id: 'erased-blocks-proposal',
@@ -170,30 +166,6 @@ export const knownFaults: KnownFault[] = [
     },
     example: `join; feed via=put kind=allergy label=none; feed via=put kind=medicine label=none; erase record=2 by=clerk; approveErasure;
       restoreAccess; consent to=staff-h2 follows=yes`,
-  },
-  {
-    id: 'erasure-at-once',
-    what: "An operator's erasure destroys the record at once, and cannot be undone.",
-    patterns: { refused: about(({ erasure }, { step }) => step.event === 'undoErasure' && !erasure?.byClerk) },
-    example: 'join; feed via=put kind=allergy label=none; erase by=operator; undoErasure',
-  },
-  {
-    id: 'erasure-lapses',
-    what: 'A corrected name, a new registration, a changed representative or new keys end an erasure that waits for approval.',
-    patterns: {
-      changed: about(({ erasure }, { step }) => !erasure?.isApproved && changesEntry(step)),
-    },
-    follow: ({ record }) => {
-      Object.assign(record ?? {}, { erasure: undefined });
-      Object.assign(record?.fact ?? {}, { isDoubtful: true });
-    },
-    example: 'join; feed via=put kind=allergy label=none; erase by=clerk; rename',
-  },
-  {
-    id: 'namesake-invited',
-    what: 'A registered patient is invited as a new one without a confirmation.',
-    patterns: { accepted: after('inviteTwice') },
-    example: 'join; inviteTwice',
   },
   {
     id: 'second-answer',

@@ -218,7 +218,7 @@ injected_bug(consent forget-pause 17)
 injected_bug(consent drop-stop-tags 2)
 
 injected_bug(staff approve-own-order 1)
-injected_bug(staff shorten-wait 2)
+injected_bug(staff readmit-alone 2)
 injected_bug(staff lose-order-notice 1)
 injected_bug(staff ignore-objection 6)
 injected_bug(staff keep-removed-account 1)
