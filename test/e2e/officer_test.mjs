@@ -85,7 +85,7 @@ async function aMonthsWork() {
   await patient('dispute', htxu, '--words', `I was awake. ${markup}`);
   const grant = await share(net, { patient: 'pat-a', hospital: 'h1', records: ['1.1', '1.2'], who: 'dr-garcia', purpose });
   await net.of('dr-garcia', 'doctor', 'fetch', '--grant', grant, '--out', net.path('granted'));
-  await hospital('erase', '--record', '1.2', '--patient', identity, '--reason', 'order of a court');
+  await hospital('erase', '--immediately', '--record', '1.2', '--patient', identity, '--reason', 'order of a court');
   await hospital('invite', '--role', 'doctor', '--name', 'dr-locum', '--days', '12');
   await account('mei', '--role', 'privacy-officer', '--full-name', 'Mei Lin 林梅');
   await account('mei'); // a new passphrase changes neither role nor name
@@ -252,7 +252,9 @@ async function inviting() {
   await ann.confirm('Invite anyway');
   await ann.sees('It works once');
   await look(ann, 'invitation');
-  const { namesakes, invitation } = await hospital('invite', '--role', 'patient', ...rosa);
+  for (const person of [rosa, ['--known-as', 'Rosa Lindquist', '--born', '1948-01-31'], ['--known-as', 'Rosa Lindqvist']])
+    await assert.rejects(hospital('invite', '--role', 'patient', ...person), /--patient.*--yes/);
+  const { namesakes, invitation } = await hospital('invite', '--role', 'patient', ...rosa, '--yes');
   assert.equal(namesakes.length, 2);
   assert.equal((await hospital('invitations')).invitations.length, 3);
   await net.of('newcomer', 'patient', 'start', invitation);

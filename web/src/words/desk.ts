@@ -95,7 +95,7 @@ export const { say, tell, table } = wordsOf({
   her_name_hint: ["As on their identity document. Only this hospital keeps it.", "与证件一致，仅保存在本院。"],
   born: ["Born", "出生日期"],
   namesake: ["This patient may be registered already", "该患者可能已登记"],
-  namesake_why: ["The name and date of birth match. If it is the same person, choose them below. A second entry starts a separate chart, without the earlier allergies and medicines.", "姓名和出生日期均相同。如果是同一人，请在下方选择。重复登记会另建一份档案，其中没有此前的过敏和用药记录。"],
+  namesake_why: ["A registered patient has the same or a similar name. If it is the same person, choose them below. A second entry starts a separate chart, without the earlier allergies and medicines.", "已登记的患者中有人姓名相同或相近。如果是同一人，请在下方选择。重复登记会另建一份档案，其中没有此前的过敏和用药记录。"],
   invite_anyway: ["Invite anyway", "仍然邀请"],
   make_invitation: ["Make the invitation", "生成邀请"],
   invite_doctor_why: ["The invitation lets a doctor work for this hospital.", "医生凭邀请即可在本院工作。"],
@@ -211,8 +211,6 @@ export const { say, tell, table } = wordsOf({
   reason: ["Reason", "原因"],
   right_record: ["I have the order before me, and it names this record of {name}", "我已核对书面要求，指的正是 {name} 的这份病历"],
   tick_first: ["Compare the order with what stands above, and tick that it is the same.", "请将书面要求与上述内容核对，并勾选确认。"],
-  erase_for_good: ["Nobody can ever read it again: not the patient, their doctors or you.", "此后任何人都无法再读取：患者、医生和您都不能。"],
-  erase_now: ["Erase for good", "永久删除"],
 
   // Representatives.
   representative: ["Representative", "代理人"],

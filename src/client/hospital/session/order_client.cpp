@@ -13,6 +13,13 @@ std::string actor_in_words(const Desk& desk, const roles::StaffActor& actor) {
   return actor.account.value.empty() ? std::string(("the operator"_t).in(desk.language())) : actor.person();
 }
 
+// Returns "Ann Lee (d077e5ce11a4b0c95f3e)", or only the id if the node does not tell the name.
+std::string registered_patient_in_words(Desk& desk, const Identity& patient) {
+  const auto found = described_patients(desk, {patient});
+  const auto name = found && !found->empty() ? found->front().name : std::nullopt;
+  return name ? one_line(name->known_as.value) + " (" + plain_name(patient) + ")" : plain_name(patient);
+}
+
 }  // namespace
 
 Result<roles::OrderId> order_id_in(const std::string& text) {
@@ -21,7 +28,7 @@ Result<roles::OrderId> order_id_in(const std::string& text) {
   return *id;
 }
 
-OrderRow order_row(const Desk& desk, const roles::Order& order) {
+OrderRow order_row(Desk& desk, const roles::Order& order) {
   OrderRow row;
   row.order = to_hex(encode(order.id));
   row.kind = roles::order_kind(order.change);
@@ -29,7 +36,7 @@ OrderRow order_row(const Desk& desk, const roles::Order& order) {
   row.sentence = roles::describe_change(order.change, desk.language());
   if (order.namesake) {
     constexpr Wording warning = "Check first: the registered patient {0} may be the same person. {1}"_t;
-    row.sentence = fill_places(warning.in(desk.language()), std::array{plain_name(*order.namesake), row.sentence});
+    row.sentence = fill_places(warning.in(desk.language()), std::array{registered_patient_in_words(desk, *order.namesake), row.sentence});
   }
   (order.subject.role == Role::patient ? row.patient : row.doctor) = to_string(order.subject);
   if (const auto* const paper = std::get_if<roles::EnrolOnPaper>(&order.change); paper != nullptr && paper->name && !paper->keys)
@@ -43,7 +50,7 @@ OrderRow order_row(const Desk& desk, const roles::Order& order) {
   row.account = order.by.account.value;
   row.made = order.made;
   row.expires = order.expires;
-  if (order.is_open()) row.due = order.due;
+  if (order.is_open() && !row.record.empty()) row.due = order.due;
   row.objected = order.objected;
   if (order.decided_by) row.decided_by = actor_in_words(desk, *order.decided_by);
   row.may_approve = order.state == roles::OrderState::pending && order.may_be_approved_by(desk.actor());
@@ -69,9 +76,7 @@ void say_order(const Desk& desk, const OrderRow& row, Report& report) {
   if (row.objected)
     line(*row.objected < row.made ? "The patient's app objected to an earlier order on {0}."_t : "The patient's app objected on {0}."_t,
          {to_text(*row.objected)});
-  if (!row.due) return;
-  line(row.record.empty() ? "Without approval or objection, the code works from {0}."_t : "It can be undone until {0}."_t,
-       {to_text(*row.due)});
+  if (row.due) line("It can be undone until {0}."_t, {to_text(*row.due)});
 }
 
 Result<std::vector<std::pair<roles::Order, Text<0, 256>>>> all_orders(Desk& desk, roles::ListOrders question) {

@@ -13,7 +13,7 @@ constexpr std::string_view unlogged_options =
     " dir json lang passphrase-file passphrase-fd offline known cursor quick newest most id unconfirmed ";
 // The texts and paths whose values are logged. Numbers and choices always are.
 constexpr std::string_view logged_values =
-    " account action after before born date dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
+    " account action after born date dispute doctor emergency from full-name hospital identity known-as merge name number of order out patient" " reason record report representative reviewer since source successor survivor system to until ";
 
 bool is_listed_option(std::string_view list, const std::string& key) { return list.find(" " + key + " ") != std::string_view::npos; }
 
@@ -110,7 +110,7 @@ Result<Report> run_logged_change(Desk& desk, const std::string& action, const Lo
   event.outcome = roles::StaffOutcome::failed;
   if (report) {
     note_staff_outcome(*report, options, event);
-    // An invitation only warns of namesakes, and its `identity` is no second person if it is for a registered patient.
+    // An invitation is not about the namesakes that it lists, and its `identity` is no second person if it is for a registered patient.
     patients.merge(patients_shown_in(*report, " namesakes identity "));
     if (patients.empty()) patients = patients_shown_in(*report, " namesakes ");
   }
@@ -146,10 +146,8 @@ std::string LoggedOptions::details() const {
 std::set<Identity> LoggedOptions::patients() const {
   constexpr std::size_t whole_name = 20;
   std::set<Identity> found;
-  for (const std::string_view key : {"patient", "before"}) {
-    const auto patient = patient_in(value_of(key));
-    if (patient && patient->name.value.size() == whole_name) found.insert(*patient);
-  }
+  const auto patient = patient_in(value_of("patient"));
+  if (patient && patient->name.value.size() == whole_name) found.insert(*patient);
   return found;
 }
 

@@ -116,14 +116,14 @@ struct Order {
   Time made{}, expires{};
   OrderState state = OrderState::pending;
   bool needs_approval = true;  // an invitation that needs none is kept only to end with its account
-  bool may_wait = false;  // it takes effect at `due` without approval
+  bool may_wait = false;  // unused, and set only in orders that release 0.4.0 has stored
   bool is_restored = false;  // it comes from a backup
   std::optional<Identity> namesake{};  // a linked patient whose results the number may take
   std::optional<PatientName> known_as{};  // when the order was made
   Bytes32 basis{};  // order_basis() at that time
   std::optional<std::uint64_t> notice{};  // the number of the patient's notice
   std::optional<RecordPlace> notice_place{};
-  std::optional<Time> due{};  // when a re-admission works without approval, or an approved erasure becomes final
+  std::optional<Time> due{};  // when an approved erasure becomes final; it means nothing in other orders
   std::optional<Time> objected{};
   std::optional<StaffActor> decided_by{};
 
@@ -201,6 +201,21 @@ struct ListOrders {
   OrderId first = 0;
 
   static auto fields(auto& self, auto visit) { return visit(self.list, self.first); }
+};
+
+struct CancelledErasure {
+  TransactionHash htxm{};
+  Time ordered{};
+  Time cancelled{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.htxm, self.ordered, self.cancelled); }
+};
+
+// Lists the erasures that a restore has cancelled, and that nobody has ordered again.
+struct ListCancelledErasures {
+  ConsoleCursor cursor{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.cursor); }
 };
 
 // Begins to carry out an approved enrolment on paper. Only its maker or its approver may.

@@ -2,20 +2,17 @@
 
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/hospital/emergency/hospital_backing.h"
+#include "core/roles/hospital/lifecycle/namesakes.h"
 #include "core/roles/hospital/lifecycle/paper_orders.h"
-#include "core/roles/hospital/lifecycle/register_search.h"
 #include "core/roles/hospital/lifecycle/standings.h"
 #include "core/roles/hospital/members/hospital_enrolment.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/patients/invitations.h"
-#include "core/roles/hospital/patients/name_variants.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/patients/numbers.h"
 #include "core/roles/hospital/patients/representatives.h"
 #include "core/roles/hospital/records/hidden_records.h"
 #include "core/roles/hospital/records/holds.h"
-#include "core/roles/hospital/records/search_index.h"
-#include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/name_changes.h"
 
 namespace caduceus::roles {
@@ -29,22 +26,6 @@ PatientName invited_name(const WriteSet& step, const InvitePatient& invitation) 
   return invitation.patient == invitation.newcomer ? invitation.name.value_or(PatientName{}) : entry_name(step, invitation.patient);
 }
 
-// Returns the entries with this birth date or none. Where those fill more than a page, the name finds the rest.
-std::set<Identity> possible_namesakes(const WriteSet& step, const PatientName& person) {
-  std::set<Identity> all;
-  ConsoleCursor more;
-  for (const Text<0, 10>& born : {person.born, Text<0, 10>{}}) {
-    for (const auto& row : read_page(step, patients_by_birth, encode(born), {}, more)) all.insert(row.first.second);
-  }
-  SearchPatients search{.name = {person.known_as.value}};
-  for (bool is_all = more.value.empty() || !has_search_index(step); !is_all; is_all = search.cursor.value.empty()) {
-    const auto page = search_patients(step, search);
-    for (const FoundPatient& one : page.rows.items) all.insert(one.patient);
-    search.cursor = page.next;
-  }
-  return all;
-}
-
 std::optional<Identity> linked_namesake(const WriteSet& step, const Identity& patient, const PatientName& person) {
   if (person.known_as.value.empty()) return std::nullopt;
   std::set<Identity> others = possible_namesakes(step, person);
@@ -52,68 +33,58 @@ std::optional<Identity> linked_namesake(const WriteSet& step, const Identity& pa
   std::optional<Identity> found;
   for (const Identity& other : others) {
     const PatientName known = entry_name(step, other);
-    const std::string& theirs = known.known_as.value;
-    const bool is_dated = !known.born.value.empty();
-    if (is_dated && known.born != person.born) continue;
-    // Without a date, a variant could be anybody with the same given name.
-    if (!clinical::is_similar_name(person.known_as.value, theirs) && !(is_dated && has_name_variant(person.known_as.value, {&theirs, 1})))
-      continue;
+    if (!may_be_same_person(person, known)) continue;
     // After a restore, the entry stays with replaced keys until the new ones have linked.
     const Identity present = present_name(step, other);
     if ((present != other && step.get(names_of_patients, present)) || !has_link_or_records(step, other)) continue;
-    if (is_dated && is_same_person(person, known)) return other;
+    if (!known.born.value.empty() && is_same_person(person, known)) return other;
     found = other;
   }
   return found;
 }
 
-class ApprovalRules {
+// Says whether a change is harmless, so that a clerk may make it alone.
+class HarmlessChanges {
  public:
-  ApprovalRules(const WriteSet& step, bool has_code, Time now) : step_(step), numbers_(step), has_code_(has_code), now_(now) {}
+  HarmlessChanges(const WriteSet& step, bool has_code, Time now) : step_(step), numbers_(step), has_code_(has_code), now_(now) {}
 
-  ChangeNeeds operator()(const auto& /*change*/) const { return ChangeNeeds::approval; }
+  bool operator()(const auto& /*change*/) const { return false; }
 
-  ChangeNeeds operator()(const InvitePatient& change) const {
+  bool operator()(const InvitePatient& change) const {
     const PatientName person = invited_name(step_, change);
-    if (paper_state_of(step_, change.patient)) return ChangeNeeds::approval;  // nobody could object
-    if (change.appointment && !is_for_child(*change.appointment, person)) return ChangeNeeds::approval;
-    if (!are_free(change.numbers, change.patient, person)) return ChangeNeeds::approval;
-    if (change.patient == change.newcomer || is_unclaimed(change.patient)) return ChangeNeeds::nothing;
-    // A new number waits under the newcomer, who has no name that a feed could check.
-    const auto is_held = [&](const MedicalRecordNumber& one) { return numbers_.holders_of({{one}}).contains(change.patient); };
-    return std::ranges::all_of(change.numbers.items, is_held) ? ChangeNeeds::approval_or_wait : ChangeNeeds::approval;
+    if (paper_state_of(step_, change.patient)) return false;
+    if (change.appointment && !is_for_child(*change.appointment, person)) return false;
+    if (!are_free(change.numbers, change.patient, person)) return false;
+    return change.patient == change.newcomer || is_unclaimed(change.patient);
   }
 
-  ChangeNeeds operator()(const NamePatient& change) const {
+  bool operator()(const NamePatient& change) const {
     const PatientName before = entry_name(step_, change.patient);
-    if (before == change.name) return ChangeNeeds::nothing;
-    if (!is_unclaimed(change.patient)) return ChangeNeeds::approval;
+    if (before == change.name) return true;
+    if (!is_unclaimed(change.patient)) return false;
     // The new entry must not have what a first invitation could not have had alone.
     const Identity newcomer = desk_code_for_patient(step_, change.patient).value().newcomer;
     const bool is_represented = step_.get(representations, change.patient) || step_.get(representations, newcomer);
-    if (is_represented && before.born != change.name.born) return ChangeNeeds::approval;
-    return alone_if(!has_numbers(change.patient) || is_distinct(change.patient, change.name));
+    if (is_represented && before.born != change.name.born) return false;
+    return !has_numbers(change.patient) || is_distinct(change.patient, change.name);
   }
 
-  ChangeNeeds operator()(const BindNumber& change) const {
-    return alone_if(are_free({{change.number}}, change.patient, entry_name(step_, change.patient)));
-  }
+  bool operator()(const BindNumber& change) const { return are_free({{change.number}}, change.patient, entry_name(step_, change.patient)); }
 
-  ChangeNeeds operator()(const RecordDeath& change) const { return alone_if(change.day.value.empty()); }
+  bool operator()(const RecordDeath& change) const { return change.day.value.empty(); }
 
-  ChangeNeeds operator()(const UnbindNumber& change) const { return alone_if(is_unclaimed(change.patient)); }
+  bool operator()(const UnbindNumber& change) const { return is_unclaimed(change.patient); }
 
-  ChangeNeeds operator()(const SetRepresentative& change) const {
+  bool operator()(const SetRepresentative& change) const {
     const PatientName person = entry_name(step_, change.patient);
-    if (change.appointment && !is_for_child(*change.appointment, person)) return ChangeNeeds::approval;
-    if (is_unclaimed(change.patient)) return ChangeNeeds::nothing;
+    if (change.appointment && !is_for_child(*change.appointment, person)) return false;
+    if (is_unclaimed(change.patient)) return true;
     // An earlier end would lock the family out, and a further entry could revive keys that have ended.
-    return alone_if(change.appointment && change.appointment->ends_at_majority && change.appointment->until == majority_of(person) &&
-                    !step_.get(representations, change.patient));
+    return change.appointment && change.appointment->ends_at_majority && change.appointment->until == majority_of(person) &&
+           !step_.get(representations, change.patient);
   }
 
  private:
-  static ChangeNeeds alone_if(bool is_harmless) { return is_harmless ? ChangeNeeds::nothing : ChangeNeeds::approval; }
   static Time majority_of(const PatientName& person) { return day_of_majority(person.born.value, 18).value_or(Time(0)); }
 
   [[nodiscard]] bool is_for_child(const Appointment& appointment, const PatientName& person) const {
@@ -207,8 +178,8 @@ Checked<Identity> subject_of_change(const WriteSet& step, const OrderedChange& c
       change);
 }
 
-ChangeNeeds needs_of_change(const WriteSet& step, const OrderedChange& change, bool has_code, Time now) {
-  return std::visit(ApprovalRules(step, has_code, now), change);
+bool needs_approval(const WriteSet& step, const OrderedChange& change, bool has_code, Time now) {
+  return !std::visit(HarmlessChanges(step, has_code, now), change);
 }
 
 std::optional<Identity> namesake_at_risk(const WriteSet& step, const OrderedChange& change) {

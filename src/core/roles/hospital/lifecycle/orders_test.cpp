@@ -20,6 +20,7 @@
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/restore/endings_journal.h"
 #include "core/roles/hospital/state/name_changes.h"
+#include "core/roles/hospital/state/plain_handlers.h"
 #include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 
@@ -53,7 +54,7 @@ struct OrdersTest : testing::Test, HospitalTables {
     if (needs_notice(view, *outcome.order)) {
       give_order_notice(view, context, *outcome.order, {rng.bytes<32>(), rng.bytes<32>(), 100});
       EXPECT_EQ(view.get(announced_notices, *outcome.order->notice), NotificationKind::order);
-      if (is_mailbox_up) view.erase(notices, *outcome.order->notice);
+      view.erase(notices, *outcome.order->notice);
     }
     return outcome.order->id;
   }
@@ -71,9 +72,23 @@ struct OrdersTest : testing::Test, HospitalTables {
   void pass(std::uint64_t time) { context.now = context.now + time; }
   [[nodiscard]] EraseRecord erasure() const { return {view.get(records_by_place, {ann, RecordPlace{1, 1}}).value(), {"court order"}}; }
 
+  // Returns the records whose erasure a restore of these tables lists, after it has read the endings that `view` has queued.
+  std::vector<TransactionHash> listed_after_restore(WriteSet& restored) {
+    const EndingsJournal journal(ppub, hospital.signing, SecretKey(Bytes32{1}));
+    cancel_restored_orders(restored, context.now);
+    const sup::AppendEndings word = journal.next_entries(view, rng).value();
+    for (const sup::EncryptedEnding& entry : word.entries.items) journal.take(restored, entry, context.now);
+    return listed_in(restored);
+  }
+  std::vector<TransactionHash> listed_in(WriteSet& step) const {
+    const auto page = list_cancelled_erasures(step, {}, context.now);
+    std::vector<TransactionHash> found;
+    std::ranges::transform(page.rows.items, std::back_inserter(found), &CancelledErasure::htxm);
+    return found;
+  }
+
   WriteSet view{tables};
   std::string removed = "nobody";
-  bool is_mailbox_up = true;
   OrderContext context{hospital.signing.identity, now, [this](const StaffActor& one) { return one.account.value != removed; },
                        [](const Identity& /*who*/) { return false; }};
   const StaffActor colin = clerk("colin"), mei = clerk("mei");
@@ -107,30 +122,37 @@ TEST_F(OrdersTest, AnAccountsCodeIsRefusedWithoutItsOrder) {
   EXPECT_TRUE(usable(own)) << "the command line's codes have no order";
 }
 
-TEST_F(OrdersTest, TheWaitCountsFromTheNoticesDelivery) {
-  is_mailbox_up = false;
+TEST_F(OrdersTest, NoCodeWorksByWaiting) {
   const InvitePatient code = again(ann);
   const OrderId id = place(colin, code);
-  pass(readmission_wait);
-  EXPECT_EQ(usable(code), reject(Reject::order_pending));
-  view.erase(notices, shown(id).notice.value());
-  pass(readmission_wait - 1);
+  EXPECT_FALSE(shown(id).due);
+  pass(order_life - 1);
   EXPECT_EQ(usable(code), reject(Reject::order_pending));
   pass(1);
-  EXPECT_TRUE(usable(code));
-  pass(order_life);
+  EXPECT_EQ(usable(code), reject(Reject::token_expired));
   EXPECT_EQ(shown(id).state, OrderState::expired);
 }
 
-TEST_F(OrdersTest, AnObjectionStopsOnlyTheWaitAlsoOfARepeatedOrder) {
+TEST_F(OrdersTest, AWaitThatAnEarlierReleaseBeganGivesNothing) {
+  const InvitePatient code = again(ann);
+  Order order = shown(place(colin, code));
+  order.may_wait = true;
+  order.due = now + 1;
+  view.put(Table<OrderId, Order>{hospital_table::orders}, order.id, order);
+  pass(order_life - 1);
+  EXPECT_EQ(usable(code), reject(Reject::order_pending));
+  EXPECT_TRUE(approve(mei, order.id));
+  EXPECT_TRUE(usable(code));
+}
+
+TEST_F(OrdersTest, TheApproverMustSeeAnObjectionAlsoToAnEarlierOrder) {
   const InvitePatient code = again(ann), next = again(ann);
   const OrderId id = place(colin, code);
   EXPECT_EQ(object_to_order(view, somebody(), id, now), reject(Reject::order_unknown));
   EXPECT_TRUE(object_to_order(view, ann, id, now));
-  pass(readmission_wait);
+  pass(1000);
   EXPECT_EQ(usable(code), reject(Reject::order_pending));
   const OrderId repeated = place(colin, next);
-  pass(readmission_wait);
   EXPECT_EQ(usable(next), reject(Reject::order_pending));
   EXPECT_EQ(approve(mei, repeated), reject(Reject::order_objected));
   EXPECT_TRUE(shown(repeated).objected == now && object_to_order(view, ann, repeated, context.now));
@@ -143,18 +165,13 @@ TEST_F(OrdersTest, AnObjectionStopsOnlyTheWaitAlsoOfARepeatedOrder) {
   EXPECT_FALSE(shown(place(colin, again(next.newcomer))).objected) << "the old phone does not speak for the new one";
 }
 
-TEST_F(OrdersTest, NoWaitBringsAnAdultsRepresentativeOrPassesUnnoticed) {
+TEST_F(OrdersTest, AReadmissionsRepresentativeIsRecordedOnlyByTheApproval) {
   InvitePatient with_carer = again(ann);
   with_carer.appointment = parent;
-  EXPECT_FALSE(shown(place(colin, with_carer)).due);
+  const OrderId id = place(colin, with_carer);
   EXPECT_FALSE(view.get(representations, with_carer.newcomer));
-  const OrderId begun = place(colin, again(ann));
-  view.put(ended_agreements, ann, Byte{1});
-  EXPECT_FALSE(shown(begun).due);
-  const InvitePatient unnoticed = again(ann);
-  place(colin, unnoticed);
-  pass(readmission_wait);
-  EXPECT_EQ(usable(unnoticed), reject(Reject::order_pending));
+  EXPECT_TRUE(approve(mei, id));
+  EXPECT_TRUE(view.get(representations, with_carer.newcomer));
 }
 
 TEST_F(OrdersTest, ANumberMovesOnlyByTwoApprovals) {
@@ -196,7 +213,6 @@ TEST_F(OrdersTest, AReadmissionsNewNumberNeedsApprovalAndGoesToNobodyElse) {
   code.numbers.items.push_back(mrn("N"));
   const OrderId id = place(colin, code);
   EXPECT_TRUE(NumberTable(view).holders_of(code.numbers).empty());
-  pass(readmission_wait);
   EXPECT_EQ(usable(code), reject(Reject::order_pending));
   EXPECT_TRUE(approve(mei, id));
   EXPECT_TRUE(NumberTable(view).holders_of(code.numbers).contains(code.newcomer));
@@ -217,17 +233,26 @@ TEST_F(OrdersTest, AMemberWithoutABirthDateIsANamesakeByNameAlone) {
   EXPECT_EQ(shown(place(colin, first(anns_name, "N"))).told(), ann);
 }
 
-TEST_F(OrdersTest, TheWaitStandsStillWhileTheNodeIsDown) {
-  const InvitePatient code = again(ann);
-  place(colin, code);
-  pass(readmission_wait / 2);
-  note_node_running(view, context.now);
-  pass(readmission_wait);
-  for (int start = 0; start < 2; ++start) extend_waits_by_downtime(view, context.now);
-  pass(readmission_wait / 2 - 1);
-  EXPECT_EQ(usable(code), reject(Reject::order_pending));
-  pass(1);
-  EXPECT_TRUE(usable(code));
+TEST_F(OrdersTest, NearNamesakesAreListedWithOrWithoutABirthDate) {
+  for (const PatientName& person :
+       {PatientName{{"Rosa Lindqvist"}, {"1908-01-31"}}, PatientName{{"Walter Grün"}, {"1902-02-02"}}, PatientName{{"Mina Torres"}, {}}})
+    place(colin, first(person));
+  while (!build_search_index(view, rng)) {
+  }
+  const auto found = [&](const std::string& name, const std::string& born) {
+    const auto page = must(handle({view, context.hospital, context.hospital, now, rng}, ListNamesakes{{{name}, {born}}}));
+    std::string names;
+    for (const NamePatient& one : page.rows.items) names += one.name.known_as.value;
+    return names;
+  };
+  EXPECT_EQ(found("Rosa Lindquist", "1908-01-31"), "Rosa Lindqvist");
+  EXPECT_EQ(found("Walter Gruen", "1902-02-02"), "Walter Grün");
+  EXPECT_EQ(found("LINDQVIST, Rosa", ""), "Rosa Lindqvist");
+  EXPECT_EQ(found("Mina Torres", "1905-05-05"), "Mina Torres");
+  EXPECT_EQ(found("Mina Torres", ""), "Mina Torres");
+  EXPECT_EQ(found("Rosa Lindqvist", "1908-01-30"), "");
+  EXPECT_EQ(found("Greta Lindqvist", "1908-01-31"), "") << "a twin";
+  EXPECT_EQ(found("Mina Berg", "1905-05-05"), "");
 }
 
 TEST_F(OrdersTest, ANumberKeepsTheWordOrderUnderWhichItWasChecked) {
@@ -298,7 +323,6 @@ TEST_F(OrdersTest, OrdersDoNotCombine) {
   EXPECT_FALSE(waits(BindNumber{ann, mrn("B")}));
   EXPECT_EQ(approve(mei, removal), reject(Reject::order_closed));
   EXPECT_TRUE(approve(mei, place(colin, NamePatient{ann, toms_name})));
-  pass(readmission_wait);
   EXPECT_EQ(usable(code), reject(Reject::token_expired));
   EXPECT_EQ(shown(readmission).state, OrderState::outdated);
 }
@@ -349,6 +373,33 @@ TEST_F(OrdersTest, AnErasureNeedsApprovalAndSevenDays) {
   EXPECT_FALSE(cancel_order(view, context, {mei, id}));
 }
 
+TEST_F(OrdersTest, TheOperatorsErasureNeedsNoApprovalAndCanBeUndone) {
+  const EraseRecord change = erasure();
+  const Order undone = shown(place({}, change));
+  EXPECT_TRUE(undone.state == OrderState::approved && is_hidden(view, change.htxm));
+  EXPECT_TRUE(order_notice(view, undone).starts_with("The hospital's operator has requested"));
+  pass(order_life - 1);
+  EXPECT_TRUE(due_erasures(view, context).empty());
+  EXPECT_TRUE(cancel_order(view, context, {colin, undone.id}));
+  EXPECT_FALSE(is_hidden(view, change.htxm));
+  place({}, change);
+  pass(order_life);
+  EXPECT_EQ(due_erasures(view, context).at(0).htxm, change.htxm);
+}
+
+TEST_F(OrdersTest, AnErasureOutlastsOtherOrdersAndNewKeys) {
+  const EraseRecord change = erasure();
+  const OrderId id = place(colin, change);
+  EXPECT_TRUE(approve(mei, place(colin, NamePatient{ann, toms_name})));
+  EXPECT_TRUE(approve(mei, place(colin, SetRepresentative{ann, parent})));
+  record_move(view, {ann, somebody()}, now);
+  EXPECT_EQ(shown(id).state, OrderState::pending);
+  EXPECT_TRUE(is_hidden(view, change.htxm));
+  EXPECT_TRUE(approve(mei, id));
+  pass(order_life);
+  EXPECT_EQ(due_erasures(view, context).at(0).htxm, change.htxm);
+}
+
 TEST_F(OrdersTest, AnObjectionTakesAnErasuresApprovalAway) {
   const OrderId id = place({{"old"}, StaffRole::unassigned}, erasure());
   EXPECT_EQ(shown(id).state, OrderState::approved);
@@ -366,12 +417,48 @@ TEST_F(OrdersTest, ARestoreRevivesNothing) {
   place(colin, tom);
   EXPECT_TRUE(approve(mei, place(colin, erasure())));
   cancel_restored_orders(view, now);
-  pass(readmission_wait);
   EXPECT_EQ(usable(code), reject(Reject::token_expired));
   EXPECT_FALSE(is_hidden(view, erasure().htxm));
   EXPECT_TRUE(usable(tom));
   EXPECT_FALSE(check_desk_code(view, desk_code_of_newcomer(view, tom.newcomer).value(), somebody(), {}, context.now));
   EXPECT_TRUE(waits(again(tom.patient)));
+}
+
+TEST_F(OrdersTest, ARestoreListsAnErasureThatItCancelsUntilItIsOrderedAgain) {
+  const EraseRecord change = erasure();
+  for (const StaffActor& by : {colin, StaffActor{}}) {
+    place(by, change);
+    EXPECT_TRUE(listed_in(view).empty());
+    const std::uint64_t queued = position_in_journal(view).queued;
+    cancel_restored_orders(view, context.now);
+    EXPECT_EQ(position_in_journal(view).queued, queued) << "a second restore would take it for an undo";
+    pass(closed_order_stay - 1);
+    EXPECT_EQ(listed_in(view), std::vector{change.htxm});
+  }
+  pass(1);
+  EXPECT_TRUE(listed_in(view).empty());
+}
+
+TEST_F(OrdersTest, ARestoreListsAnErasureFromTheJournalUnlessItWasUndoneOrCarriedOut) {
+  const EraseRecord change = erasure();
+  MemoryTables before_order;
+  before_order.apply(view);
+  const OrderId id = place({}, change);
+  MemoryTables with_order;
+  with_order.apply(view);
+  const auto expect_listed = [&](const std::vector<TransactionHash>& records) {
+    for (const MemoryTables* const backup : {&before_order, &with_order}) {
+      WriteSet restored(*backup);
+      EXPECT_EQ(listed_after_restore(restored), records);
+    }
+  };
+  expect_listed({change.htxm});
+  EXPECT_TRUE(cancel_order(view, context, {mei, id}));
+  expect_listed({});
+  place({}, change);
+  expect_listed({change.htxm});
+  queue_ending(view, RecordErased{change.htxm, now});
+  expect_listed({});
 }
 
 TEST_F(OrdersTest, AnAccountHasOnlySoManyPendingOrders) {
