@@ -260,6 +260,8 @@ constexpr auto refusal_sentences = std::to_array<RefusalWords>({
 
     // What the hospitals record together.
     {"sup_behind", "this hospital has lost contact with the others, and cannot release records for now: try again in a few minutes"_t},
+    {"not_confirmed",
+     "the change is saved at this hospital, but a restore could undo it until the other hospitals confirm it: check again when they are back"_t},
     {"transaction_parties", "your role does not allow this: check that you are using the right folder"_t},
     {"transaction_known", "this has already been recorded: no action is needed"_t},
     {"transaction_time", clock_off},

@@ -366,6 +366,7 @@
   X(program_outdated, "this program is too old for this hospital: upgrade it to 0.4.0 or later")                  \
   X(document_charset, "an export with text that is not UTF-8, and whose character set is missing or wrong")       \
   X(excerpt_unknown, "no excerpt of this hospital for this patient and keyslot")                                  \
+  X(not_confirmed, "the change is saved at this hospital, but the other hospitals have not confirmed it")         \
   X(emergency_barred, "the patient has ended this doctor's emergency access")
 
 namespace caduceus {

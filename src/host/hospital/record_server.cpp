@@ -125,6 +125,8 @@ void RecordServer::start(Transport& transport) {
   standings_.start();
   orders_.start();
   admin_.start();
+  admin_.watch_outcomes();
+  disputes_.start();
   erasures_.watch_erasures();
   letters_.start();
   notifications_.start();

@@ -318,6 +318,14 @@ struct StaffEvent {
   }
 };
 
+// Has the node finish a started event of the staff log, once it sees whether SUP commits a transaction.
+struct AwaitOutcome {
+  StaffEvent event{};
+  TransactionHash transaction{};
+
+  static auto fields(auto& self, auto visit) { return visit(self.event, self.transaction); }
+};
+
 struct StaffEntry {
   std::uint64_t number = 0;  // from 1
   Bytes32 previous{};
@@ -412,6 +420,25 @@ struct DisputedRecords {
   TransactionHash dispute{};
   List<Record, most_records_at_once> records;
   static auto fields(auto& self, auto visit) { return visit(self.dispute, self.records); }
+};
+
+struct PatientDispute {
+  TransactionHash dispute{};
+  TransactionHash htxu{};
+  Text<1, 4096> words;
+  std::optional<Text<1, 4096>> answer{};  // once SUP has its hash
+
+  static auto fields(auto& self, auto visit) { return visit(self.dispute, self.htxu, self.words, self.answer); }
+};
+constexpr std::size_t most_patient_disputes = 256;
+using PatientDisputes = List<PatientDispute, most_patient_disputes>;
+
+// Returns the disputes that a patient has raised under their present and earlier names, with the answers.
+struct AskPatientDisputes {
+  Identity patient;                 // Only the administrator may name somebody else.
+  std::optional<Party> reply_to{};  // The caller's own address, to which the answers go from now on.
+
+  static auto fields(auto& self, auto visit) { return visit(self.patient, self.reply_to); }
 };
 
 // Lists the disputes of the emergency requests that this hospital has endorsed.

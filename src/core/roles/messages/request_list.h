@@ -133,11 +133,13 @@
   X(AskCaseNumbers,       ConsolePage<NumberedCase>,      administrator,                 audit_index,           15, console, 17) \
   X(ReviewEmergency,      ReviewOutcome,                  administrator,                 audit_index,           15, console, 3) \
   X(StaffEvent,           Done,                           administrator,                 nothing,               15, console, 14) \
+  X(AwaitOutcome,         Done,                           administrator,                 nothing,               15, consent, 28) \
   X(ReadStaffLog,         StaffLogList,                   administrator,                 nothing,               15, console, 15) \
   X(SearchStaffLog,       ConsolePage<StaffEntry>,        administrator,                 nothing,               15, console, 16) \
   X(AskStaffActivity,     StaffActivities,                linked_patient,                due_orders,            15, consent, 9) \
   X(DisputeWords,         Done,                           any_patient,                   nothing,               15, none, 15) \
   X(DisputedRecords,      Done,                           any_patient,                   nothing,               15, none, 25) \
+  X(AskPatientDisputes,   PatientDisputes,                administrator | any_patient,   nothing,               15, consent, 27) \
   X(AskDisputes,          DisputeList,                    administrator,                 nothing,               15, none, 19) \
   X(AnswerDispute,        Done,                           administrator,                 nothing,               60, none, 20) \
   /* consent */ \

@@ -61,6 +61,7 @@ constexpr TableMigrations<Time> hospital_migrations{
     note_moved_batches,
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::recover_former_places(step, from); },
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::uncount_notices(step, from); },
+    [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::index_disputes_by_patient(step, from); },
 };
 
 }  // namespace

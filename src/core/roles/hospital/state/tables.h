@@ -26,6 +26,7 @@
   X(28, keyslots, backed_up)                   \
   X(29, erasure_receipts, backed_up)           \
   X(30, held_disputes, backed_up)              \
+  X(58, disputes_by_patient, backed_up)        \
   X(31, batches_before_restore, backed_up)     \
   X(31, hospital_restores, backed_up)          \
   X(32, lost_groups, backed_up)                \
@@ -69,6 +70,7 @@
   X(55, unbound_numbers, backed_up)            \
   X(70, staff_entries, backed_up)              \
   X(71, staff_lists, backed_up)                \
+  X(59, awaited_outcomes, backed_up)           \
   X(72, case_numbers, backed_up)               \
   X(60, retirements, backed_up)                \
   X(61, predecessors, backed_up)               \
