@@ -152,7 +152,11 @@ async function main() {
     expect(/dr-okafor/.test(list) && /\d{4}-\d\d-\d\d/.test(list) && /I was awake/.test(list) && !/[{}]/.test(list), list);
     const answer = (words) => net.of('h4', 'hospital', 'answer', '--dispute', dispute.slice(0, 8), '--words', words);
     expect(!(await answer('She was unconscious.')).first_answer_stands, 'the first answer');
-    expect((await answer('Or was she?')).first_answer_stands, 'a second answer changes nothing, and says so');
+    const second = await net.attemptOf('h4', 'hospital', 'answer', '--dispute', dispute, '--words', 'Or was she?');
+    expect(second.status !== 0 && /dispute_answered/.test(second.err), 'a second answer is refused');
+    expect((await answer('She was unconscious.')).first_answer_stands, 'the same words are a repeat');
+    const answered = (await net.of('h4', 'hospital', 'disputes')).disputes.find((one) => one.dispute === dispute);
+    expect(answered.answer === 'She was unconscious.', about(answered));
     await until('she has the answer', async () => {
       await net.of('pat-a', 'patient', 'sync');
       const { disputes } = await net.of('pat-a', 'patient', 'accesses', '--offline');

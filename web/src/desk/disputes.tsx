@@ -76,6 +76,7 @@ function Disputed({ of, people }: { of: HospitalDisputeRow; people: People }) {
         [say(of.kind === "opened" ? "index_opened_at" : "records_read_at"), of.time && formatTime(of.time)],
         [say("records"), records.length > 0 && <RecordsCell of={records} most={8} />],
         [say("patient_says"), <blockquote>{of.words}</blockquote>],
+        [say("answer"), of.answer && <blockquote>{of.answer}</blockquote>],
       ]}
     />
   );
@@ -83,10 +84,13 @@ function Disputed({ of, people }: { of: HospitalDisputeRow; people: People }) {
 
 function AnswerForm({ of, close }: { of: HospitalDisputeRow; close: () => void }) {
   const [words, setWords] = useState("");
+  const [isWaiting, setWaiting] = useState(false);
   const answer = async () => {
-    await call("answer", { dispute: of.dispute, words });
-    close();
+    const { report } = await call("answer", { dispute: of.dispute, words });
+    if (report.answered) close();
+    else setWaiting(true);
   };
+  if (isWaiting) return <Notice>{say("answer_waits")}</Notice>;
   return (
     <Form send={say("send_answer")} onSend={answer}>
       <TextField

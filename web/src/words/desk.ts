@@ -87,6 +87,10 @@ export const { say, tell, table } = wordsOf({
   your_answer: ["Your answer", "您的答复"],
   your_answer_hint: ["Tell the patient in plain words what happened, and why.", "请用患者能懂的话说明发生了什么、为什么。"],
   answer_once: ["It can be answered once. Ask the doctor first.", "只能答复一次，请先向医生了解情况。"],
+  answer_waits: [
+    "Your answer is saved. The patient gets it once the other hospitals can be reached.",
+    "答复已保存。与其他医院恢复联系后，患者即可收到。",
+  ],
   send_answer: ["Send the answer", "发送答复"],
 
   // Invitations.

@@ -1,6 +1,7 @@
 // caduceus hospital disputes, answer: what patients say against emergency requests that the hospital backed, and its
 // answers (docs/protocol.md §7).
 #include <algorithm>
+#include <set>
 
 #include "client/hospital/session/desk.h"
 #include "client/hospital/session/record_search.h"
@@ -50,7 +51,8 @@ struct HospitalDisputeRow {
   std::string sentence;
   std::optional<Time> raised;
   Omittable<Flattened<DisputedAccess>> access;
-  CADUCEUS_KEYS(HospitalDisputeRow, dispute, htxu, words, answered, sentence, raised, access);
+  Omittable<std::string> answer{};
+  CADUCEUS_KEYS(HospitalDisputeRow, dispute, htxu, words, answered, sentence, raised, access, answer);
 };
 struct HospitalDisputes {
   std::vector<HospitalDisputeRow> disputes;
@@ -83,7 +85,25 @@ Result<std::map<TransactionHash, Time>> times_raised(Desk& desk, const roles::Di
   return times;
 }
 
-void say_dispute(const Desk& desk, const roles::OpenDispute& dispute, const Context* context, std::optional<Time> raised, Report& report) {
+// Reads the answers' words, which the list lacks, by one request for each patient who has got an answer.
+Result<std::map<TransactionHash, std::string>> answers_given(Desk& desk, const roles::DisputeList& list,
+                                                             std::span<const Context> contexts) {
+  std::set<Identity> patients;
+  for (std::size_t i = 0; i < contexts.size(); ++i) {
+    if (list.disputes.items[i].is_answered) patients.insert(contexts[i].patient);
+  }
+  std::map<TransactionHash, std::string> answers;
+  for (const Identity& patient : patients) {
+    TRY(const roles::PatientDisputes own, desk.ask(roles::AskPatientDisputes{patient}));
+    for (const roles::PatientDispute& one : own.items) {
+      if (one.answer) answers[one.dispute] = one.answer->value;
+    }
+  }
+  return answers;
+}
+
+void say_dispute(const Desk& desk, const roles::OpenDispute& dispute, const Context* context, const HospitalDisputeRow& row,
+                 Report& report) {
   const std::string id = to_hex(dispute.dispute).substr(0, 8);
   report.say(desk.say("dispute {0}"_t, {id}));
   const auto say = [&](const std::string& line) { report.say("  " + line); };
@@ -96,7 +116,8 @@ void say_dispute(const Desk& desk, const roles::OpenDispute& dispute, const Cont
   }
   if (!records.empty()) say(desk.say("records: {0}"_t, {records}));
   say(desk.say("the patient says: {0}"_t, {one_line(dispute.words.value)}));
-  if (raised) say(desk.say("raised on {0}"_t, {to_text(*raised)}));
+  if (row.raised) say(desk.say("raised on {0}"_t, {to_text(*row.raised)}));
+  if (row.answer) say(desk.say("the hospital answered: {0}"_t, {one_line(*row.answer)}));
   say(desk.say(dispute.is_answered ? "answered"_t : "not answered yet: caduceus hospital answer --dispute {0} --words \"…\""_t, {id}));
   report.say("");
 }
@@ -108,12 +129,15 @@ Result<Reported<HospitalDisputes>> disputes(Desk& desk, const NoInput& /*input*/
   Reported<HospitalDisputes> report;
   const auto raised = times_raised(desk, list);
   if (!raised) report.troubles.push_back(raised.error());
+  const auto answers = answers_given(desk, list, has_contexts ? std::span(contexts->items) : std::span<const Context>());
+  if (!answers) report.troubles.push_back(answers.error());
   for (std::size_t i = 0; i < list.disputes.items.size(); ++i) {
     const Context* const context = has_contexts ? &contexts->items[i] : nullptr;
     const roles::OpenDispute& dispute = list.disputes.items[i];
     HospitalDisputeRow& row = report.output.disputes.emplace_back(dispute_row(desk, dispute, context));
     if (raised && raised->contains(dispute.dispute)) row.raised = raised->at(dispute.dispute);
-    say_dispute(desk, dispute, context, row.raised, report);
+    if (answers && answers->contains(dispute.dispute)) row.answer = answers->at(dispute.dispute);
+    say_dispute(desk, dispute, context, row, report);
   }
   if (list.disputes.items.empty()) report.say(desk.say("there are no disputes"_t));
   return report;
@@ -137,11 +161,17 @@ Result<Reported<AnsweredDispute>> answer(Desk& desk, const AnswerInput& input) {
   if (!dispute)
     return failure("\"{0}\" does not match exactly one dispute: caduceus hospital disputes lists them"_t, {trimmed_id(input.dispute)});
   const bool was_answered = std::ranges::find(list.disputes.items, *dispute, &roles::OpenDispute::dispute)->is_answered;
-  if (!was_answered) TRY_VOID(desk.ask(roles::AnswerDispute{*dispute, std::move(words)}));
-  Reported report(AnsweredDispute{to_hex(*dispute), true, was_answered});
+  const auto sent = desk.ask(roles::AnswerDispute{*dispute, std::move(words)});
+  if (!sent && sent.error().has_cause(Reject::dispute_answered)) return failure("your answer was not sent"_t, Reject::dispute_answered);
+  if (!sent && !sent.error().has_cause(Reject::not_confirmed)) return tl::unexpected(sent.error());
+  Reported report(AnsweredDispute{to_hex(*dispute), sent.has_value(), was_answered});
   const auto index = static_cast<std::size_t>(std::ranges::find(known, *dispute) - known.begin());
   if (const auto& contexts = list.contexts.value; contexts && contexts->items.size() == known.size())
     report.output.patient = to_string(contexts->items[index].patient);
+  if (!sent) {
+    report.say(desk.say("Your answer is saved. The patient gets it once the other hospitals can be reached."_t));
+    return report;
+  }
   report.say(desk.say(was_answered ? "This dispute has already been answered, and the patient has that answer. Nothing was changed."_t
                                    : "The patient gets your answer, and SUP has its hash."_t));
   return report;

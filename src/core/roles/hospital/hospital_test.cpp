@@ -330,7 +330,7 @@ TEST_F(HospitalTest, a_dispute_is_the_accounts_that_stands_on_sup) {
     EXPECT_TRUE(take_dispute(writes, self, said, dispute, emergency, account));
     // The first answer is the one that gets on SUP.
     EXPECT_EQ(must(answer_dispute(writes, self, {{1}, {"sorry"}}, now)).text, dispute_text_hash("sorry"));
-    EXPECT_EQ(must(answer_dispute(writes, self, {{1}, {"not sorry"}}, now)).text, dispute_text_hash("sorry"));
+    EXPECT_EQ(answer_dispute(writes, self, {{1}, {"not sorry"}}, now).error(), Reject::dispute_answered);
     dispute_answered(writes, {1});
     dispute_answered(writes, {1});
   });

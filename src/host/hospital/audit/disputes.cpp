@@ -29,30 +29,49 @@ void RecordDisputes::on(RecordCall call, const roles::AnswerDispute& answer) {
   roles::WriteSet step = context_.step();
   const auto terms = roles::answer_dispute(step, context_.self(), answer, context_.now());
   if (!terms) return context_.refuse(call, terms.error());
-  context_.write(step, [this, call, terms = *terms] {
-    context_.work(
-        [this, terms](RecordContext::Worker& own) {
-          return SupTransaction(sign_terms(context_.net(), terms, context_.keys().keys.aggregate, own.random));
-        },
-        [this, call, terms](SupTransaction transaction) {
-          context_.chains().submit(std::move(transaction), [this, call, terms](const sup::Reply& reply) {
-            const auto* committed = std::get_if<sup::Committed>(&reply);
-            // A hospital that asks again finds the answer on SUP already.
-            const auto there = context_.chains().sup().dispute(terms.dispute);
-            if (committed == nullptr && !(there && there->answer)) {
-              const auto* refusal = std::get_if<Refusal>(&reply);
-              CHECK(refusal != nullptr);
-              return context_.answer(call, *refusal);
-            }
-            roles::WriteSet answered = context_.step();
-            roles::dispute_answered(answered, terms.dispute);
-            context_.write(answered, [this, call] {
-              letters_.send_soon();
-              context_.answer(call, roles::Done{});
-            });
-          });
-        });
+  const Then reply = [this, call, has_replied = std::make_shared<bool>(false)](bool is_confirmed) {
+    if (std::exchange(*has_replied, true)) return;
+    is_confirmed ? context_.answer(call, roles::Done{}) : context_.refuse(call, Reject::not_confirmed);
+  };
+  context_.write(step, [this, reply, terms = *terms] {
+    context_.after(patience, [reply] { reply(false); });
+    submit(terms, reply);
   });
+}
+
+void RecordDisputes::start() {
+  will_retry_ = false;
+  for (const DisputeAnswerTerms& terms : roles::unconfirmed_answers(context_.step(), context_.self(), context_.now()))
+    submit(terms, [](bool /*is_on_sup*/) {});
+}
+
+void RecordDisputes::submit(const DisputeAnswerTerms& terms, const Then& then) {
+  if (is_on_sup(terms.dispute)) return finish(terms.dispute, then);
+  context_.work(
+      [this, terms](RecordContext::Worker& own) {
+        return SupTransaction(sign_terms(context_.net(), terms, context_.keys().keys.aggregate, own.random));
+      },
+      [this, dispute = terms.dispute, then](SupTransaction transaction) {
+        context_.chains().submit(std::move(transaction), [this, dispute, then](const sup::Reply& /*reply*/) { finish(dispute, then); });
+      });
+}
+
+void RecordDisputes::finish(const TransactionHash& dispute, const Then& then) {
+  if (!is_on_sup(dispute)) {
+    if (!std::exchange(will_retry_, true)) context_.after(retry_pause, [this] { start(); });
+    return then(false);
+  }
+  roles::WriteSet step = context_.step();
+  roles::dispute_answered(step, dispute);
+  context_.write(step, [this, then] {
+    letters_.send_soon();
+    then(true);
+  });
+}
+
+bool RecordDisputes::is_on_sup(const TransactionHash& dispute) {
+  const auto record = context_.chains().sup().dispute(dispute);
+  return record && record->answer;
 }
 
 }  // namespace caduceus

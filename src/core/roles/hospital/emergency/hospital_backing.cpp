@@ -5,6 +5,7 @@
 
 #include "core/roles/hospital/emergency/hospital_emergency.h"
 #include "core/roles/hospital/mail/notifications.h"
+#include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/state/console_page.h"
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/emergency_rows.h"
@@ -31,6 +32,20 @@ struct SkimmedDispute {
 };
 constexpr Table<TransactionHash, SkimmedDispute> skimmed_disputes{hospital_table::held_disputes};
 constexpr Table<TransactionHash, Byte> unanswered_disputes{hospital_table::unanswered_disputes};
+// By the name that raised the dispute, and the dispute's hash.
+constexpr Table<std::pair<Identity, TransactionHash>, Byte> disputes_by_patient{hospital_table::disputes_by_patient};
+
+// Retired names count too, because the doctor's hospital often has no file of the patient, and so never moves their name.
+std::set<TransactionHash> disputes_raised_by(const WriteSet& step, const Identity& patient) {
+  std::set<TransactionHash> found;
+  const auto add = [&](const auto& key, Byte /*unused*/) {
+    if (found.size() < most_patient_disputes) found.insert(key.second);
+    return found.size() < most_patient_disputes;
+  };
+  step.for_each_under(disputes_by_patient, encode(patient), add);
+  for (const EarlierName& earlier : earlier_names_of(step, patient)) step.for_each_under(disputes_by_patient, encode(earlier.name), add);
+  return found;
+}
 
 // Says how many read requests a doctor's last unlock still covers.
 struct ReadAllowance {
@@ -120,12 +135,13 @@ Checked<void> take_dispute(WriteSet& step, const Identity& hospital, const Dispu
     step.put(held_disputes, said.dispute, *held);
     return {};
   }
-  const bool is_repeated = held && held->said.patient == said.patient;
+  const bool is_repeated = held && (held->said.patient == said.patient || held->said.reply_to.key.identity == said.patient);
   if (!is_repeated && dispute->terms.account != account) return reject(Reject::caller_other);
   if (dispute->terms.text != dispute_text_hash(said.words.value)) return reject(Reject::delivery_records);
   if (held) return {};
   step.put(held_disputes, said.dispute, HeldDispute{said, dispute->terms.htxu, {}, false});
   step.put(unanswered_disputes, said.dispute, Byte{0});
+  step.put(disputes_by_patient, {said.patient, said.dispute}, Byte{0});
   return {};
 }
 
@@ -140,11 +156,21 @@ Checked<void> take_disputed_records(WriteSet& step, const Identity& patient, con
 Checked<DisputeAnswerTerms> answer_dispute(WriteSet& step, const Identity& hospital, const AnswerDispute& answer, Time now) {
   auto dispute = step.get(held_disputes, answer.dispute);
   if (!dispute) return reject(Reject::request_unknown);
+  if (dispute->answer && dispute->answer->value != answer.words.value) return reject(Reject::dispute_answered);
   if (!dispute->answer) {
     dispute->answer = answer.words;
     step.put(held_disputes, answer.dispute, *dispute);
   }
   return DisputeAnswerTerms{hospital, answer.dispute, dispute_text_hash(dispute->answer->value), now};
+}
+
+std::vector<DisputeAnswerTerms> unconfirmed_answers(const WriteSet& step, const Identity& hospital, Time now) {
+  std::vector<DisputeAnswerTerms> all;
+  step.for_each_under(unanswered_disputes, {}, [&](const TransactionHash& dispute, Byte /*unused*/) {
+    const SkimmedDispute held = step.get(skimmed_disputes, dispute).value();
+    if (held.answer) all.push_back({hospital, dispute, dispute_text_hash(held.answer->value), now});
+  });
+  return all;
 }
 
 void dispute_answered(WriteSet& step, const TransactionHash& dispute) {
@@ -154,7 +180,8 @@ void dispute_answered(WriteSet& step, const TransactionHash& dispute) {
   held->is_answered = true;
   step.erase(unanswered_disputes, dispute);
   step.put(held_disputes, dispute, *held);
-  announce(step, {held->said.patient, DisputeReply{dispute, {held->answer->value}}}, NotificationKind::answer);
+  const Identity& to = held->said.reply_to.key.identity;
+  if (present_name(step, to) == to) announce(step, {to, DisputeReply{dispute, {held->answer->value}}}, NotificationKind::answer);
 }
 
 Bytes index_open_disputes(WriteSet& step, const Bytes& from) {
@@ -163,6 +190,14 @@ Bytes index_open_disputes(WriteSet& step, const Bytes& from) {
   for (const auto& [dispute, held] : read_page(step, skimmed_disputes, {}, {from}, next, disputes_at_once)) {
     if (!held.is_answered) step.put(unanswered_disputes, dispute, Byte{0});
   }
+  return next.value;
+}
+
+Bytes index_disputes_by_patient(WriteSet& step, const Bytes& from) {
+  constexpr std::size_t disputes_at_once = 1024;
+  ConsoleCursor next;
+  for (const auto& [dispute, held] : read_page(step, skimmed_disputes, {}, {from}, next, disputes_at_once))
+    step.put(disputes_by_patient, {held.patient, dispute}, Byte{0});
   return next.value;
 }
 
@@ -212,6 +247,22 @@ DisputeList disputes_in_context(const WriteSet& step, const EmergencyLookup& eme
 Checked<Done> handle(const RequestContext& context, const DisputedRecords& request) {
   TRY_VOID(take_disputed_records(context.step, context.caller, request));
   return Done{};
+}
+
+Checked<PatientDisputes> handle(const RequestContext& context, const AskPatientDisputes& request) {
+  const std::optional<Party>& address = request.reply_to;
+  if (request.patient != context.caller && (context.caller != context.self || address)) return reject(Reject::caller_other);
+  if (address && address->key.identity != context.caller) return reject(Reject::caller_other);
+  PatientDisputes list;
+  for (const TransactionHash& dispute : disputes_raised_by(context.step, request.patient)) {
+    const SkimmedDispute held = context.step.get(skimmed_disputes, dispute).value();
+    list.items.push_back({dispute, held.htxu, held.words, held.is_answered ? held.answer : std::nullopt});
+    if (!address || (held.reply_to == context.caller && held.relay == address->relay)) continue;
+    HeldDispute whole = context.step.get(held_disputes, dispute).value();
+    whole.said.reply_to = *address;
+    context.step.put(held_disputes, dispute, whole);
+  }
+  return list;
 }
 
 Checked<Done> handle(const RequestContext& context, const ResetPinKey& request) {

@@ -76,13 +76,18 @@ inline constexpr Table<TransactionHash, DisputedRecords> disputed_records{hospit
 // Errors: Reject::request_unknown, if her words have not come; caller_other, if the dispute is another patient's.
 [[nodiscard]] Checked<void> take_disputed_records(WriteSet& step, const Identity& patient, const DisputedRecords& records);
 
-// Returns what goes to SUP. The first answer counts: a second one returns the first again. Errors: Reject::request_unknown.
+// Keeps the answer, which is final from then on, and returns what goes to SUP. The same words again are a repeat.
+// Errors: Reject::request_unknown; dispute_answered, if the dispute has an answer in other words.
 [[nodiscard]] Checked<DisputeAnswerTerms> answer_dispute(WriteSet& step, const Identity& hospital, const AnswerDispute& answer, Time now);
-// Sends the patient the answer's words, once SUP has its hash.
+// Returns what goes to SUP for each answer that is kept, and that dispute_answered() has not seen yet.
+[[nodiscard]] std::vector<DisputeAnswerTerms> unconfirmed_answers(const WriteSet& step, const Identity& hospital, Time now);
+// Sends the patient the answer's words, once SUP has its hash. Keys that were replaced get nothing: their successor asks for the answer.
 void dispute_answered(WriteSet& step, const TransactionHash& dispute);
 
 // Lists the unanswered disputes of releases that kept no such list. It is a migration, which takes and returns a cursor.
 [[nodiscard]] Bytes index_open_disputes(WriteSet& step, const Bytes& from);
+// Lists the disputes of earlier releases under their patients. It is a migration, too.
+[[nodiscard]] Bytes index_disputes_by_patient(WriteSet& step, const Bytes& from);
 
 [[nodiscard]] std::vector<OpenDispute> disputes_of(const WriteSet& step);
 // Returns the disputes with what each is about. `emergency_of` reads a request on SUP. Titles of records are left out where all of them would

@@ -2,7 +2,12 @@
 
 #include <gtest/gtest.h>
 
+#include "core/roles/hospital/mail/notices.h"
+#include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/state/emergency_rows.h"
+#include "core/roles/hospital/state/name_changes.h"
+#include "core/roles/hospital/state/plain_handlers.h"
+#include "test/counting_tables.h"
 #include "test/hospital_tables.h"
 #include "test/sharing.h"
 
@@ -179,6 +184,103 @@ TEST_F(dispute_context, is_the_patients_own) {
   DisputedRecords unknown = records();
   unknown.dispute = {2};
   EXPECT_EQ(say(self, unknown).error(), Reject::request_unknown);
+}
+
+struct dispute_answers : dispute_context {
+  Checked<PatientDisputes> ask(const Identity& caller, const AskPatientDisputes& request) {
+    Checked<PatientDisputes> found;
+    step([&](WriteSet& writes) { found = handle({writes, endorser, caller, now, rng}, request); });
+    return found;
+  }
+  Party address_of(const Identity& name) {
+    Party address = card().party();
+    address.key.identity = name;
+    return address;
+  }
+  Checked<DisputeAnswerTerms> answer(const std::string& words) {
+    Checked<DisputeAnswerTerms> terms;
+    step([&](WriteSet& writes) { terms = answer_dispute(writes, endorser, {id, {words}}, now); });
+    return terms;
+  }
+  void commit_answer() {
+    step([&](WriteSet& writes) { dispute_answered(writes, id); });
+  }
+  [[nodiscard]] std::vector<Identity> told() const {
+    std::vector<Identity> all;
+    read().for_each_under(notices, {}, [&](std::uint64_t /*number*/, const Notice& notice) {
+      if (std::holds_alternative<DisputeReply>(notice.what)) all.push_back(notice.patient);
+    });
+    return all;
+  }
+
+  const Identity endorser = employer.signing.identity;
+  const Identity renewed{Role::patient, {"0b"}, 1};
+};
+
+TEST_F(dispute_answers, a_second_answer_is_refused) {
+  EXPECT_TRUE(unconfirmed_answers(read(), endorser, now).empty());
+  const DisputeAnswerTerms first = must(answer("sorry"));
+  EXPECT_EQ(answer("not sorry").error(), Reject::dispute_answered);
+  EXPECT_EQ(unconfirmed_answers(read(), endorser, now), std::vector{first});
+  EXPECT_FALSE(must(ask(self, {self})).items.at(0).answer) << "SUP does not have it yet";
+  commit_answer();
+  EXPECT_TRUE(unconfirmed_answers(read(), endorser, now).empty());
+  EXPECT_EQ(answer("not sorry").error(), Reject::dispute_answered);
+  EXPECT_EQ(must(answer("sorry")), first);
+  EXPECT_EQ(must(ask(endorser, {self})).items.at(0).answer.value().value, "sorry");
+}
+
+TEST_F(dispute_answers, an_answer_reaches_new_keys_at_an_unlinked_hospital) {
+  EXPECT_TRUE(must(ask(renewed, {renewed, address_of(renewed)})).items.empty());
+  step([&](WriteSet& writes) {
+    writes.put(retirements, self, Retirement{renewed, hospital.signing.identity});
+    writes.put(predecessors, {renewed, self}, Byte{0});
+  });
+  const PatientDisputes found = must(ask(renewed, {renewed, address_of(renewed)}));
+  ASSERT_EQ(found.items.size(), 1U);
+  EXPECT_EQ(found.items[0].htxu, htxu);
+  EXPECT_EQ(found.items[0].words.value, "not I");
+  ASSERT_TRUE(answer("sorry"));
+  commit_answer();
+  EXPECT_EQ(told(), std::vector{renewed});
+  const HeldDispute held = read().get(held_disputes, id).value();
+  EXPECT_EQ(held.said.reply_to.key.identity, renewed);
+  EXPECT_EQ(held.said.patient, self) << "another hospital's notice joins no files";
+}
+
+TEST_F(dispute_answers, replaced_keys_get_no_answer_and_their_successor_finds_it) {
+  step([&](WriteSet& writes) {
+    writes.put(replaced_patients, self, renewed);
+    writes.put(predecessors, {renewed, self}, Byte{0});
+  });
+  ASSERT_TRUE(answer("sorry"));
+  commit_answer();
+  EXPECT_TRUE(told().empty());
+  EXPECT_EQ(must(ask(renewed, {renewed})).items.at(0).answer.value().value, "sorry");
+}
+
+TEST_F(dispute_answers, nobody_else_reads_or_redirects_them) {
+  EXPECT_EQ(ask(renewed, {self}).error(), Reject::caller_other);
+  EXPECT_EQ(ask(self, {self, address_of(renewed)}).error(), Reject::caller_other);
+  EXPECT_EQ(ask(endorser, {self, address_of(endorser)}).error(), Reject::caller_other);
+}
+
+TEST_F(dispute_answers, older_ones_are_indexed_and_other_patients_cost_nothing) {
+  HeldDispute other = read().get(held_disputes, id).value();
+  other.said.patient = renewed;
+  const auto reads_among = [&](Byte others) {
+    step([&](WriteSet& writes) {
+      for (Byte i = 0; i < others; ++i) writes.put(held_disputes, {2, i}, other);
+      EXPECT_TRUE(index_disputes_by_patient(writes, {}).empty());
+    });
+    EXPECT_EQ(must(ask(renewed, {renewed})).items.size(), others);
+    const CountingTables counted(tables);
+    WriteSet view(counted);
+    EXPECT_EQ(must(handle({view, endorser, self, now, rng}, AskPatientDisputes{self})).items.size(), 1U);
+    return counted.reads();
+  };
+  const std::size_t among_few = reads_among(5);
+  EXPECT_EQ(reads_among(50), among_few);
 }
 
 }  // namespace

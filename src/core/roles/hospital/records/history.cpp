@@ -95,7 +95,8 @@ History history_of(const WriteSet& step, const Identity& patient, const AskHisto
 }
 
 std::vector<Notice> notices_about(const WriteSet& step, const Identity& patient, const TransactionHash& subject) {
-  if (const auto dispute = step.get(held_disputes, subject); dispute && dispute->said.patient == patient && dispute->is_answered) {
+  if (const auto dispute = step.get(held_disputes, subject);
+      dispute && dispute->said.reply_to.key.identity == patient && dispute->is_answered) {
     return {{patient, DisputeReply{subject, {dispute->answer->value}}}};
   }
   const auto record = step.get(held_records, subject);
