@@ -54,7 +54,22 @@ async function prepare() {
   writeFileSync(net.path('finger'), Buffer.concat([randomBytes(256), Buffer.alloc(256, 255)]));
   const card = await setUpEmergency('dan');
   await emergency('dr-okafor', 'read', '--case', (await open('dr-okafor', card)).case, '--all', '--out', net.path('seen'));
-  return { identity, letter, knee, grants, card, accesses: (await app('dan', 'accesses')).accesses };
+  const { accesses } = await app('dan', 'accesses');
+  const { htxu } = accesses.find((one) => one.kind === 'opened');
+  const { dispute } = await app('dan', 'dispute', '--htxu', htxu, '--words', 'I was awake.');
+  return { identity, letter, knee, grants, card, accesses, htxu, dispute };
+}
+
+// The doctor's hospital has no file of the patient, so it has only retired the old name.
+async function checkEarlierDispute({ htxu, dispute }) {
+  const disputes = async () => (await app('new', 'accesses')).disputes;
+  await eventually('the new app has the dispute', async () => (await disputes())[0]?.words === 'I was awake.');
+  assert.equal((await app('new', 'dispute', '--htxu', htxu, '--words', 'Once more.')).dispute, dispute);
+  await net.of('h4', 'hospital', 'answer', '--dispute', dispute, '--words', 'We are sorry.');
+  await eventually('the new app has the answer', async () => {
+    await app('new', 'sync');
+    return (await disputes()).some((one) => one.reply === 'We are sorry.' && one.answered);
+  });
 }
 
 async function checkOldCardUntilNewOne(before, renewed) {
@@ -108,6 +123,7 @@ async function lostPhone() {
   assert.doesNotMatch(JSON.stringify(partial.accesses.filter((one) => one.kind !== 'opened')), /"hospital":"h2"/);
   for (const hospital of hospitals) await expectRefused('dan', hospital);
   assert.notEqual((await fetch(net, before.grants.h2)).status, 0);
+  await checkEarlierDispute(before);
   await checkOldCardUntilNewOne(before, renewed);
   await checkDoctors(renewed);
 
@@ -123,7 +139,8 @@ async function lostPhone() {
   const brief = (rows) => ordered(rows).map((one) => [one.kind, one.doctor, one.titles, one.signed, one.on_sup, one.reason, one.concern]);
   assert.deepEqual(brief(whole.accesses.slice(0, before.accesses.length)), brief(before.accesses));
   assert.equal(whole.complete, true);
-  await app('new', 'dispute', '--htxu', whole.accesses.find((one) => one.htxu).htxu, '--words', 'I was at home.');
+  const { htxu } = whole.accesses.find((one) => one.kind === 'opened' && one.doctor.startsWith('dr-garcia'));
+  await app('new', 'dispute', '--htxu', htxu, '--words', 'I was at home.');
   console.log('ok      the old keys, card and lookup have ended, and nothing is lost');
 }
 

@@ -1,6 +1,7 @@
 #include "client/patient/records/earlier_keys.h"
 
 #include "client/patient/records/access_logs.h"
+#include "core/crypto/vault.h"
 #include "core/roles/patient/audit/earlier_accesses.h"
 #include "core/roles/patient/audit/emergency_scan.h"
 
@@ -56,6 +57,49 @@ std::vector<RecordsClient::Call> ask_for_earlier_logs(Wallet& wallet, const std:
   return calls;
 }
 
+// Each account takes a tenth of a second to compute, so `accounts` is filled only when the first unknown dispute needs it.
+Result<void> adopt_earlier_dispute(Wallet& wallet, const Identity& hospital, const roles::PatientDispute& listed,
+                                   std::set<Identity>& accounts) {
+  TRY(const auto record, wallet.chains().sup().dispute(listed.dispute));
+  TRY(const auto emergency, wallet.chains().sup().emergency(listed.htxu));
+  if (!record.value || !emergency.value) return failure(Message::of(Reject::dispute_unknown));
+  if (accounts.empty()) {
+    accounts.insert(med_account(wallet.net(), wallet.self().identity()));
+    for (const Identity& name : pat::moved_names(wallet.step())) accounts.insert(med_account(wallet.net(), name));
+  }
+  roles::WriteSet step = wallet.step();
+  const auto adopted = pat::adopt_dispute(step, hospital, listed, *record.value, *emergency.value, accounts);
+  return adopted ? wallet.commit(step) : failure(Message::of(adopted.error()));
+}
+
+Result<void> take_earlier_disputes(Wallet& wallet, const RecordsClient::Call& call, std::set<Identity>& accounts) {
+  TRY(const roles::PatientDisputes listed, call.result<roles::AskPatientDisputes>());
+  for (const roles::PatientDispute& one : listed.items) {
+    // A dispute is refused, too, while its name is only retired, and no member has moved it. It must not hold up the others.
+    if (!wallet.step().get(pat::disputes, one.htxu) && !adopt_earlier_dispute(wallet, call.hospital, one, accounts)) continue;
+    roles::WriteSet step = wallet.step();
+    if (!one.answer || step.get(pat::disputes, one.htxu).value().reply) continue;
+    if (pat::take_reply(step, call.hospital, {one.dispute, {one.answer->value}})) TRY_VOID(wallet.commit(step));
+  }
+  return {};
+}
+
+// The request also gives each hospital the address for later answers. Whatever fails is asked again with the next logs.
+void read_earlier_disputes(Wallet& wallet, std::span<const RecordsClient::Call> logs) {
+  const std::set<Identity> endorsers = pat::endorsing_hospitals(wallet.step());
+  const auto card = wallet.card();
+  if (!card) return;
+  std::vector<RecordsClient::Call> calls;
+  for (const RecordsClient::Call& log : logs) {
+    if (log.response && endorsers.contains(log.hospital))
+      calls.push_back({log.hospital, roles::AskPatientDisputes{wallet.self().identity(), card->party()}});
+  }
+  if (calls.empty()) return;
+  wallet.hospitals().exchange_each(calls);
+  std::set<Identity> accounts;
+  for (const RecordsClient::Call& call : calls) static_cast<void>(take_earlier_disputes(wallet, call, accounts));
+}
+
 }  // namespace
 
 RecordsClient::Call earlier_log_call(const roles::WriteSet& step, const Identity& hospital) {
@@ -89,6 +133,7 @@ Result<void> read_earlier_logs(Wallet& wallet, std::span<const RecordsClient::Ca
     if (auto taken = take_earlier_log(wallet, call); outcome) outcome = std::move(taken);
   }
   if (pat::seeks_requests(wallet.step())) TRY_VOID(scan_emergencies(wallet));
+  read_earlier_disputes(wallet, calls);
   return outcome;
 }
 

@@ -8,7 +8,7 @@ namespace caduceus {
 
 [[nodiscard]] RecordsClient::Call earlier_log_call(const roles::WriteSet& step, const Identity& hospital);
 // Reads every member's log, if the wallet knows of earlier keys or an earlier_log_call() among these has shown some. Errors:
-// the first log that could not be read; the others are read all the same.
+// the first log that could not be read; the others are read all the same. Then fetches the disputes of those keys, and their answers.
 [[nodiscard]] Result<void> read_earlier_logs(Wallet& wallet, std::span<const RecordsClient::Call> asked = {});
 // Asks the linked hospitals first. One that fails remains a gap.
 void look_for_earlier_keys(Wallet& wallet);

@@ -114,4 +114,26 @@ void add_earlier_entries(const WriteSet& step, std::vector<EarlierAccess>& all) 
   for (const Identity& earlier : moved_names(step)) step.for_each_under(earlier_log_entries, encode(earlier), add);
 }
 
+std::set<Identity> endorsing_hospitals(const WriteSet& step) {
+  std::set<Identity> all;
+  step.for_each_under(found_emergencies, {},
+                      [&](const TransactionHash& /*htxu*/, const FoundEmergency& found) { all.insert(found.record.terms.hospital); });
+  return all;
+}
+
+Checked<void> adopt_dispute(WriteSet& step, const Identity& hospital, const PatientDispute& listed, const sup::DisputeRecord& record,
+                            const sup::EmergencyRecord& emergency, const std::set<Identity>& accounts) {
+  const DisputeTerms& terms = record.terms;
+  // Any account can dispute any request, so a hospital could otherwise put words into the patient's mouth.
+  if (terms.htxu != listed.htxu || terms.text != dispute_text_hash(listed.words.value) || !accounts.contains(terms.account))
+    return reject(Reject::dispute_unknown);
+  if (emergency.terms.hospital != hospital) return reject(Reject::dispute_hospital);
+  if (step.get(disputes, terms.htxu)) return {};
+  // The transaction needs no signature, because it is committed.
+  const HeldDispute dispute{{terms, {}, {}}, listed.words, hospital, record.committed, true, {}, false};
+  step.put(disputes, terms.htxu, dispute);
+  step.put(disputes_by_hash, dispute.hash(), terms.htxu);
+  return {};
+}
+
 }  // namespace caduceus::roles::patient

@@ -42,4 +42,13 @@ inline constexpr Table<std::pair<Identity, Bytes32>, EarlierAccess> earlier_log_
 // Completes what an earlier wallet has passed on with the entries that were taken.
 void add_earlier_entries(const WriteSet& step, std::vector<EarlierAccess>& all);
 
+// Lists the hospitals that have endorsed an emergency request about the patient, and so may hold a dispute.
+[[nodiscard]] std::set<Identity> endorsing_hospitals(const WriteSet& step);
+// Keeps a dispute that a lost wallet raised, without its answer, which take_reply() takes. `record` and `emergency` are as SUP has them,
+// and `accounts` are the patient's accounts on MED under all names. A dispute of the same request that the wallet has already stays.
+// Errors: dispute_unknown, if SUP has other words, another request or somebody else's account; dispute_hospital.
+[[nodiscard]] Checked<void> adopt_dispute(WriteSet& step, const Identity& hospital, const PatientDispute& listed,
+                                          const sup::DisputeRecord& record, const sup::EmergencyRecord& emergency,
+                                          const std::set<Identity>& accounts);
+
 }  // namespace caduceus::roles::patient

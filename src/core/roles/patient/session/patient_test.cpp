@@ -1,5 +1,6 @@
 #include "core/roles/patient/session/patient.h"
 
+#include "core/roles/patient/audit/earlier_accesses.h"
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/records/scan_cursor.h"
 #include "test/patient_wallet.h"
@@ -367,6 +368,34 @@ TEST_F(PatientTest, a_dispute_is_of_what_she_found_and_is_answered_in_the_words_
   answer.text = dispute_text_hash("She was not.");
   change([&](WriteSet& one) { EXPECT_TRUE(dispute_answered(one, reading.first, answer)); });
   EXPECT_TRUE(patient::disputes_of(view()).front().is_answered);
+}
+
+TEST_F(PatientTest, a_dispute_of_earlier_keys_is_adopted_only_as_sup_has_it) {
+  visit();
+  take_all();
+  const Emergency reading = on_sup(EmergencyKind::read);
+  look({reading});
+  const Identity endorser = world.employer.signing.identity, account{Role::patient_med, {std::string(64, 'a')}, 1};
+  EXPECT_EQ(endorsing_hospitals(view()), std::set{endorser});
+  const sup::DisputeRecord record{{Height(4), Sharing::now}, {account, reading.first, dispute_text_hash("I was awake."), Sharing::now}, {}};
+  const PatientDispute listed{hash_of(record.terms), reading.first, {"I was awake."}};
+  const auto adopt = [&](const Identity& from, const PatientDispute& said, const std::set<Identity>& accounts) {
+    return step([&](WriteSet& one) { return adopt_dispute(one, from, said, record, reading.second, accounts); });
+  };
+  EXPECT_EQ(adopt(endorser, listed, {}).error(), Reject::dispute_unknown) << "a stranger's";
+  EXPECT_EQ(adopt(endorser, {listed.dispute, listed.htxu, {"I agreed."}}, {account}).error(), Reject::dispute_unknown);
+  EXPECT_EQ(adopt(endorser, {listed.dispute, {1}, listed.words}, {account}).error(), Reject::dispute_unknown);
+  EXPECT_EQ(adopt(hospital_id, listed, {account}).error(), Reject::dispute_hospital);
+  EXPECT_FALSE(accesses_of(view()).front().is_disputed);
+
+  ASSERT_TRUE(adopt(endorser, listed, {account}));
+  EXPECT_TRUE(accesses_of(view()).front().is_disputed);
+  const Party backer{world.employer.signing.verification_key(), hospital.sealing, endorser};
+  ASSERT_EQ(read(world.employer, backer, DisputeReply{listed.dispute, {"She was not."}}), LetterOutcome::dispute_reply);
+  ASSERT_TRUE(adopt(endorser, listed, {account}));
+  const HeldDispute held = patient::disputes_of(view()).at(0);
+  EXPECT_TRUE(held.committed && held.is_told);
+  EXPECT_EQ(held.reply.value().value, "She was not.");
 }
 
 }  // namespace
