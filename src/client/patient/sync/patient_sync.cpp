@@ -196,7 +196,9 @@ Result<void> send_revocation(Wallet& wallet, const pat::PolicyId& id, const Revo
 }
 
 Result<sup::Committed> commit_dispute(Wallet& wallet, const pat::HeldDispute& dispute) {
-  TRY(const auto outcome, wallet.chains().sup().client().submit(dispute.transaction));
+  // A dispute that was adopted from a lost wallet has no signature, and must not be submitted.
+  using Outcome = Result<std::variant<sup::Committed, Refusal>>;
+  TRY(const auto outcome, dispute.committed ? Outcome(*dispute.committed) : wallet.chains().sup().client().submit(dispute.transaction));
   if (const auto* const refusal = std::get_if<Refusal>(&outcome))
     return failure("{0}: {1}"_t, {"the dispute was not made"_t, Message::of(*refusal)});
   const auto committed = std::get<sup::Committed>(outcome);
