@@ -124,6 +124,16 @@ async function withTheNodeStopped() {
   assert.equal(follow('staff').length, (await hospital('audit')).staff_entries);
 }
 
+// Without a quorum, each of the two running nodes keeps the command waiting for a minute.
+async function aLateDismissal() {
+  const absent = ['h3', 'h4'];
+  for (const name of absent) await net.daemon(name).stop();
+  await assert.rejects(hospital('revoke', '--doctor', 'dr-lee.h1'), /may still take effect/);
+  assert.deepEqual(await outcomes('--action', 'revoke'), ['revoke started']);
+  for (const name of absent) await net.start(name);
+  await eventually('the log has the outcome', async () => (await outcomes('--action', 'revoke')).join() === 'revoke done');
+}
+
 async function afterARestore() {
   const kept = follow('staff').at(-1).cursor;
   await hospital('backup', '--out', net.path('backup'));
@@ -141,7 +151,7 @@ await runAndReset(net, async () => {
   await net.up();
   writeFileSync(net.path('staff-words'), words, { mode: 0o600 });
   writeFileSync(net.path('note.txt'), 'an invented finding');
-  for (const step of [atTheDesk, exporting, acrossNewKeys, asTheyCome, withTheNodeStopped, afterARestore]) {
+  for (const step of [atTheDesk, exporting, acrossNewKeys, asTheyCome, withTheNodeStopped, aLateDismissal, afterARestore]) {
     await step();
     console.log(`ok      ${step.name}`);
   }

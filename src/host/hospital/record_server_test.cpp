@@ -1,6 +1,7 @@
 // A hospital's records port: first visits, consent, emergencies, mail; what is refused, and what a crash leaves.
 #include "host/hospital/record_server.h"
 
+#include "core/roles/hospital/emergency/hospital_backing.h"
 #include "test/node/records_world.h"
 
 namespace caduceus {
@@ -230,9 +231,30 @@ TEST_F(record_server, an_emergency_is_backed_opened_and_read) {
   const auto list = get<roles::DisputeList>(hospital().identity(), roles::AskDisputes{});
   ASSERT_EQ(list.disputes.items.size(), 1U);
   EXPECT_EQ(list.disputes.items[0].words.value, words);
-  get<roles::Done>(hospital().identity(), roles::AnswerDispute{hash_of(disputed), {"you were not"}});
+  // The node stops before it has submitted the answer, and does that by itself when it starts.
+  const roles::AnswerDispute first{hash_of(disputed), {"you were not"}};
+  stop();
+  change_tables([&](roles::WriteSet& step) { EXPECT_TRUE(roles::answer_dispute(step, hospital().identity(), first, NodeClock::wall())); });
+  start();
+  EXPECT_EQ(refusal(hospital().identity(), roles::AnswerDispute{first.dispute, {"you were"}}), name_of(Reject::dispute_answered));
+  ASSERT_TRUE(until([&] { return answer_to(patient(), roles::AskPatientDisputes{patient()}).items.at(0).answer.has_value(); }));
+  get<roles::Done>(hospital().identity(), first);
   EXPECT_TRUE(get<roles::DisputeList>(hospital().identity(), roles::AskDisputes{}).disputes.items[0].is_answered);
   ASSERT_TRUE(until([&] { return letters_of<roles::DisputeReply>().size() == 1; }));
+}
+
+TEST_F(record_server, a_dismissal_that_is_committed_late_finishes_its_entry) {
+  const Time now = NodeClock::wall();
+  const RevocationTransaction dismissal = world().revocation(doctor(), RevocationAction::add, now + hour, now);
+  const roles::StaffEvent started{.time = now, .id = 7, .action = {"revoke"}, .outcome = roles::StaffOutcome::started};
+  const auto outcome = [&] {
+    return answer_to(hospital().identity(), roles::SearchStaffLog{.action = {"revoke"}}).rows.items.at(0).event.outcome;
+  };
+  EXPECT_EQ(refusal(hospital().identity(), roles::AwaitOutcome{started, hash_of(dismissal.terms)}), "");
+  restart();
+  EXPECT_EQ(outcome(), roles::StaffOutcome::started);
+  commit(dismissal);
+  EXPECT_TRUE(until([&] { return outcome() == roles::StaffOutcome::done; }));
 }
 
 TEST_F(record_server, a_doctor_has_a_share_of_the_backings_that_wait) {

@@ -394,6 +394,10 @@ export const table: Record<string, Text> = {
     "this record was not found: search for it again",
     "未找到这份病历：请重新搜索",
   ],
+  "this was sent but not confirmed, so it may still take effect. Check the result before you repeat it: {0}": [
+    "this was sent but not confirmed, so it may still take effect. Check the result before you repeat it",
+    "操作已提交，但尚未得到确认，仍可能生效。请先查看结果，再决定是否重试",
+  ],
   '"{0}" does not match exactly one dispute: caduceus hospital disputes lists them': [
     "this dispute was not found: go back to the list",
     "未找到此异议：请返回列表",

@@ -9,7 +9,7 @@ export const { say, table } = wordsOf({
   "role doctor": ["Doctor", "医生"],
   "role node": ["Automatic", "系统自动"],
 
-  "outcome started": ["Started, not finished", "已开始，未结束"],
+  "outcome started": ["Outcome not known yet", "结果尚不确定"],
   "outcome ordered": ["Sent for approval", "已提交审批"],
   "outcome failed": ["Failed", "未成功"],
   "outcome refused": ["Not allowed", "已被拒绝"],

@@ -3,9 +3,9 @@
 #include <thread>
 
 #include "client/consortium/enrolling.h"
+#include "client/hospital/session/staff_logging.h"
 #include "client/network/consensus_keys.h"
 #include "client/operation/operation.h"
-#include "core/sup/state/custody.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
@@ -17,6 +17,12 @@ Result<std::optional<sup::AdmissionRecord>> admission_on_sup(Desk& desk, const I
   auto record = decode<sup::AdmissionRecord>(*proven.value);
   if (!record) return failure("the members' approvals"_t, record.error());
   return *std::move(record);
+}
+
+roles::RecordRequest request_to_say(const sup::CustodyWord& word) {
+  if (const auto* const admit = std::get_if<sup::Admit>(&word)) return roles::AdmitHospital{admit->subject, admit->seal};
+  if (const auto* const vote = std::get_if<sup::SettingVote>(&word)) return *vote;
+  return std::get<sup::SuccessionVote>(word);
 }
 
 }  // namespace
@@ -51,13 +57,24 @@ Result<void> say_on_sup(Desk& desk, const CommitteeChain& committees, const Seat
   const HeldKey* const seated = seated_key(keys, committees.newest(), desk.self());
   if (seated == nullptr) return failure(seat_warning(desk, committees).value_or(Message()));
   const auto word = sign_seat_change(committees.at(0).name, change, desk.self(), seated->key, wall_clock(), withdraws);
-  TRY(const auto outcome, desk.sup().client().submit(word));
+  TRY(const auto outcome, submit_change(desk, desk.sup().client(), word));
   if (const auto* const refusal = std::get_if<Refusal>(&outcome)) {
     return failure("{0}: {1}"_t, {"SUP refused it"_t, Message::of(*refusal)});
   }
   // What is read next is not older than the word.
   TRY_VOID(desk.sup().client().prove({sup::SnapshotTrie::state, {sup::StateKey::tip()}}, std::get<sup::Committed>(outcome).height));
   return {};
+}
+
+Result<Height> say_through_node(Desk& desk, const CommitteeChain& committees, const sup::CustodyWord& word) {
+  const std::vector<HeldKey> keys = ConsensusKeys(desk.folder().path(), desk.member()).all();
+  const HeldKey* const seated = seated_key(keys, committees.newest(), desk.self());
+  if (seated == nullptr) return failure(seat_warning(desk, committees).value_or(Message()));
+  const CustodyTerms terms{desk.self(), EncodedG2::of(seated->key.public_key), {encode(word)}};
+  // All three requests have the same envelope and answer.
+  TRY(const sup::Committed committed,
+      RecordsClient::answer_to<sup::SettingVote>(desk.self(), submit_change(desk, request_to_say(word), hash_of(terms))));
+  return committed.height;
 }
 
 Result<std::optional<CommitteeChain>> wait_for_epoch(Desk& desk, const std::function<bool(const CommitteeChain&)>& is_there) {
@@ -82,7 +99,7 @@ Result<std::optional<Reported<MemberVote>>> admit_to_keys(Desk& desk, const Comm
         "the fingerprint does not match the application: check it again. If it still differs, the application has been altered and you must not approve it"_t);
   }
   if (!record->is_made && std::ranges::count(record->admitters.items, desk.self()) == 0) {
-    TRY(const Height height, say_through_node(desk, committees, roles::AdmitHospital{hospital, record->seal}));
+    TRY(const Height height, say_through_node(desk, committees, sup::Admit{hospital, record->seal}));
     TRY(const auto after, admission_on_sup(desk, hospital, height));
     record = after.value_or(*record);
   }

@@ -4,6 +4,7 @@
 #include "client/hospital/session/desk.h"
 #include "client/operation/report.h"
 #include "core/roles/people/newcomer.h"
+#include "core/sup/state/custody.h"
 
 namespace caduceus {
 
@@ -16,14 +17,9 @@ namespace caduceus {
 // Has the hospital's word for a change committed, or that it takes its approval back. Errors: it lacks a seat or the key of
 // that; SUP refuses.
 [[nodiscard]] Result<void> say_on_sup(Desk& desk, const CommitteeChain& committees, const SeatChange& change, bool withdraws = false);
-// Has the hospital's node commit an AdmitHospital or a vote, and returns the height of its block. Errors: as
+// Has the hospital's node commit an Admit, a SettingVote or a SuccessionVote, and returns the height of its block. Errors: as
 // say_on_sup(); the node does not run.
-template <roles::IsRequest Vote>
-[[nodiscard]] Result<Height> say_through_node(Desk& desk, const CommitteeChain& committees, const Vote& vote) {
-  if (const auto warning = seat_warning(desk, committees)) return failure(*warning);
-  TRY(const sup::Committed committed, desk.ask(vote));
-  return committed.height;
-}
+[[nodiscard]] Result<Height> say_through_node(Desk& desk, const CommitteeChain& committees, const sup::CustodyWord& word);
 // Waits until the committees are as wanted, for a minute at most. Returns nothing if they are not by then.
 [[nodiscard]] Result<std::optional<CommitteeChain>> wait_for_epoch(Desk& desk, const std::function<bool(const CommitteeChain&)>& is_there);
 

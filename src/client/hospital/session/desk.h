@@ -52,6 +52,13 @@ class Desk final : public Session {
   }
   [[nodiscard]] RecordsClient& records() { return records_; }
 
+  // The change that an operation is making. Only staff_logging.h uses it.
+  struct RunningChange {
+    roles::StaffEvent started;
+    roles::StaffOutcome outcome = roles::StaffOutcome::failed;  // what the staff log says if the operation fails now
+  };
+  std::optional<RunningChange> running_change;
+
  private:
   Desk(HospitalFolder folder, Language language, MemberSecrets member, sup::Genesis genesis, Network network);
   [[nodiscard]] Result<void> renew_sup_reader();

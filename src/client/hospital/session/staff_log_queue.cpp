@@ -19,10 +19,14 @@ void give_to_owner_of(const std::filesystem::path& hospital, const std::filesyst
   if (::geteuid() == 0 && ::stat(hospital.c_str(), &owner) == 0) std::ignore = ::lchown(made.c_str(), owner.st_uid, owner.st_gid);
 }
 
-Checked<roles::StaffEvent> open_queued_event(const SealingKey& key, ByteView file) {
+using QueuedStaffEvent = std::variant<roles::StaffEvent, roles::AwaitOutcome>;
+
+Checked<QueuedStaffEvent> open_queued_event(const SealingKey& key, ByteView file) {
   TRY(const SealedTo sealed, decode<SealedTo>(file));
   TRY(const SecretBytes opened, open_sealed(key, staff_queue_use, sealed));
-  return decode<roles::StaffEvent>(opened.expose());
+  if (auto awaited = decode<roles::AwaitOutcome>(opened.expose())) return QueuedStaffEvent(*std::move(awaited));
+  TRY(roles::StaffEvent event, decode<roles::StaffEvent>(opened.expose()));
+  return QueuedStaffEvent(std::move(event));
 }
 
 }  // namespace
@@ -33,11 +37,13 @@ roles::StaffEvent staff_event(const roles::StaffActor& actor, roles::StaffKind k
   return {wall_clock(), id, actor, kind, {action}, outcome, {shown_text(details, roles::StaffEvent::longest_details)}};
 }
 
-Result<void> queue_staff_event(const std::filesystem::path& hospital, const roles::StaffEvent& event) {
+Result<void> queue_staff_event(const std::filesystem::path& hospital, const roles::StaffEvent& event,
+                               const std::optional<TransactionHash>& awaited) {
   TRY(const Member self, load_member(MemberFolder(hospital).known()));
   if (!self.sealing) return tl::unexpected(Failure::of(Reject::member_keys));
   SystemRandom random;
-  const SealedTo sealed = seal_to(self.identity, self.sealing->key, staff_queue_use, encode(event), random);
+  const Bytes encoded = awaited ? encode(roles::AwaitOutcome{event, *awaited}) : encode(event);
+  const SealedTo sealed = seal_to(self.identity, self.sealing->key, staff_queue_use, encoded, random);
   const std::filesystem::path folder = hospital / staff_queue_folder;
   // Names sort by time, and a change's start before its outcome.
   const std::filesystem::path file =
@@ -70,7 +76,7 @@ Result<void> forward_staff_events(const std::filesystem::path& hospital, const S
     const auto event = open_queued_event(key, bytes->expose());
     const roles::StaffEvent damaged = staff_event({.channel = roles::StaffChannel::node}, roles::StaffKind::change, "damaged-entry",
                                                   roles::StaffOutcome::failed, "file=" + file.stem().string());
-    TRY_VOID(send_staff_event(node, key.identity, event.value_or(damaged)));
+    TRY_VOID(std::visit([&](const auto& one) { return node.ask(key.identity, one); }, event.value_or(QueuedStaffEvent(damaged))));
     if (event) {
       std::filesystem::remove(file, error);
     } else {

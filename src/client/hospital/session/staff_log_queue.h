@@ -12,8 +12,9 @@ namespace caduceus {
 [[nodiscard]] roles::StaffEvent staff_event(const roles::StaffActor& actor, roles::StaffKind kind, const std::string& action,
                                             roles::StaffOutcome outcome, const std::string& details = {});
 
-// Both return once the event is on disk.
-[[nodiscard]] Result<void> queue_staff_event(const std::filesystem::path& hospital, const roles::StaffEvent& event);
+// Both return once the event is on disk. An event with an awaited transaction reaches the node as an AwaitOutcome.
+[[nodiscard]] Result<void> queue_staff_event(const std::filesystem::path& hospital, const roles::StaffEvent& event,
+                                             const std::optional<TransactionHash>& awaited = {});
 [[nodiscard]] Result<void> send_staff_event(RecordsClient& node, const Identity& hospital, const roles::StaffEvent& event);
 
 // Moves the queue into the node's log. A damaged file is logged as such and set aside.

@@ -101,13 +101,32 @@ void note_staff_outcome(const Report& report, const LoggedOptions& options, role
   event.details.value = shown_text(id + " " + event.details.value, roles::StaffEvent::longest_details);
 }
 
+// Runs a change. If that fails, the second value says whether the change was made all the same, and is `started` if nobody knows yet.
+std::pair<Result<Report>, roles::StaffOutcome> run_watched_change(Desk& desk, const Operation<Desk>::Run& run,
+                                                                  const roles::StaffEvent& event) {
+  using enum roles::StaffOutcome;
+  const bool had_node = desk.records().is_reached(desk.self());
+  desk.running_change = Desk::RunningChange{event};
+  Result<Report> report = run(desk);
+  const roles::StaffOutcome outcome = std::exchange(desk.running_change, std::nullopt).value().outcome;
+  if (report) return {std::move(report), failed};
+  if (report.error().has_cause(Reject::not_confirmed)) return {failure(Message::of(Reject::not_confirmed)), done};
+  // A request that the node has not answered may have been carried out.
+  const bool has_lost_node = had_node && !desk.records().is_reached(desk.self());
+  if (outcome == done || (outcome == failed && !has_lost_node)) return {std::move(report), outcome};
+  return {failure("this was sent but not confirmed, so it may still take effect. Check the result before you repeat it: {0}"_t,
+                  {report.error()}),
+          started};
+}
+
 Result<Report> run_logged_change(Desk& desk, const std::string& action, const LoggedOptions& options, const Operation<Desk>::Run& run) {
   roles::StaffEvent event = staff_event(desk.actor(), roles::StaffKind::change, action, roles::StaffOutcome::started, options.details());
   if (action == "invite" && !options.value_of("patient").empty()) event.action.value = "invite-again";
   std::set<Identity> patients = options.patients();
   TRY_VOID(write_staff_event(desk, event, patients, options.is_offline()));
-  Result<Report> report = run(desk);
-  event.outcome = roles::StaffOutcome::failed;
+  auto [report, outcome] = options.is_offline() ? std::pair(run(desk), roles::StaffOutcome::failed) : run_watched_change(desk, run, event);
+  if (outcome == roles::StaffOutcome::started) return std::move(report);
+  event.outcome = outcome;
   if (report) {
     note_staff_outcome(*report, options, event);
     // An invitation only warns of namesakes, and its `identity` is no second person if it is for a registered patient.
@@ -116,7 +135,21 @@ Result<Report> run_logged_change(Desk& desk, const std::string& action, const Lo
   }
   if (const auto logged = write_staff_event(desk, event, patients, options.is_offline()); !logged && report)
     report->troubles.push_back(logged.error());
-  return report;
+  return std::move(report);
+}
+
+// Tells the node which transaction decides the running change. The change does not depend on that, so that a doctor can be dismissed
+// while the node is down.
+void await_transaction(Desk& desk, const TransactionHash& htx) {
+  if (!desk.running_change) return;
+  desk.running_change->outcome = roles::StaffOutcome::started;
+  const roles::StaffEvent& event = desk.running_change->started;
+  if (desk.records().is_reached(desk.self()) && desk.records().exchange(desk.self(), roles::AwaitOutcome{event, htx})) return;
+  std::ignore = queue_staff_event(desk.folder().path(), event, htx);
+}
+
+void note_reply_of_sup(Desk& desk, bool is_refused) {
+  if (desk.running_change) desk.running_change->outcome = is_refused ? roles::StaffOutcome::failed : roles::StaffOutcome::done;
 }
 
 }  // namespace
@@ -180,6 +213,22 @@ Result<Report> LoggedCall::run(Desk& desk, const Operation<Desk>::Run& work) con
 void LoggedCall::refuse(Desk& desk) const {
   const roles::StaffEvent event = staff_event(desk.actor(), kind, action, roles::StaffOutcome::refused, options.details());
   std::ignore = write_staff_event(desk, event, options.patients(), options.is_offline());  // it is refused either way
+}
+
+Result<std::variant<sup::Committed, Refusal>> submit_change(Desk& desk, SupClient& sup, const SupTransaction& transaction) {
+  TRY_VOID(sup.ask(sup::AskStatus{}));  // If no node can be reached, nothing is sent, and the change has certainly failed.
+  await_transaction(desk, hash_of(transaction));
+  TRY(auto reply, sup.submit(transaction));
+  note_reply_of_sup(desk, std::holds_alternative<Refusal>(reply));
+  return reply;
+}
+
+Result<roles::RecordResponse> submit_change(Desk& desk, const roles::RecordRequest& request, const TransactionHash& htx) {
+  TRY_VOID(desk.records().reach(desk.self()));
+  await_transaction(desk, htx);
+  TRY(roles::RecordResponse response, desk.records().exchange(desk.self(), request));
+  note_reply_of_sup(desk, std::holds_alternative<Refusal>(response));
+  return response;
 }
 
 Result<std::vector<std::string>> patients_concerned(Desk& desk, const Bytes& id) {

@@ -40,7 +40,7 @@ struct LoggedCall {
   LoggedOptions options;
 
   // Logs a change before it is made and a view before it is returned, and fails if it cannot. A view without patients or
-  // options is not logged.
+  // options is not logged. A change that may still take effect fails with a message that says so, and stays `started` in the log.
   [[nodiscard]] Result<Report> run(Desk& desk, const Operation<Desk>::Run& work) const;
   void refuse(Desk& desk) const;
 };
@@ -48,6 +48,12 @@ struct LoggedCall {
 // Gives the event to the node, or else to the queue. More patients than an event holds get further events.
 [[nodiscard]] Result<void> write_staff_event(Desk& desk, roles::StaffEvent event, const std::set<Identity>& patients,
                                              bool is_offline = false);
+
+// Submits the transaction by which an operation makes its change. If SUP gives no answer, the node logs the outcome later.
+// Failure: no node of SUP answers, before or after the transaction was sent.
+[[nodiscard]] Result<std::variant<sup::Committed, Refusal>> submit_change(Desk& desk, SupClient& sup, const SupTransaction& transaction);
+// Does the same with a request that makes the hospital's node submit the transaction of this hash. Failure: as RecordsClient::exchange().
+[[nodiscard]] Result<roles::RecordResponse> submit_change(Desk& desk, const roles::RecordRequest& request, const TransactionHash& htx);
 
 // Returns the patients of an error report or an emergency, for an operation's output. A node without a staff log names none.
 [[nodiscard]] Result<std::vector<std::string>> patients_concerned(Desk& desk, const Bytes& id);

@@ -3,6 +3,7 @@
 #include "core/roles/hospital/audit/audit_index.h"
 #include "core/roles/hospital/audit/earlier_log.h"
 #include "core/roles/hospital/audit/emergency_review.h"
+#include "core/roles/hospital/audit/staff_log.h"
 #include "core/roles/hospital/lifecycle/console_indexes.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/patients/hospital_patients.h"
@@ -63,6 +64,30 @@ void RecordAdmin::index_log() {
   roles::WriteSet step = context_.step();
   const bool is_done = roles::catch_up_indexes(context_.request_context(step, context_.self()), roles::wait_for::audit_index);
   context_.write(step, [this, is_done] { context_.after(is_done ? index_log_every : indexing_pause, [this] { index_log(); }); });
+}
+
+void RecordAdmin::on(const RecordCall& call, const roles::AwaitOutcome& awaited) {
+  roles::WriteSet step = context_.step();
+  roles::await_outcome(step, awaited);
+  sup_runs_since_ = context_.now();
+  context_.write(step, [this, call] {
+    watch_outcomes();
+    context_.answer(call, roles::Done{});
+  });
+}
+
+void RecordAdmin::watch_outcomes() {
+  if (!roles::awaits_outcomes(context_.step()) || std::exchange(is_watching_, true)) return;
+  context_.after(std::chrono::seconds(2), [this] {
+    is_watching_ = false;
+    const Time now = context_.now();
+    if (!context_.is_sup_current() || now < sup_runs_since_) sup_runs_since_ = now;
+    const auto is_committed = [this](const TransactionHash& htx) { return context_.chains().sup().committed(htx).has_value(); };
+    roles::WriteSet step = context_.step();
+    roles::finish_awaited_events(step, is_committed, distance(now, sup_runs_since_));
+    if (!step.writes().empty()) context_.write(step, [] {});
+    watch_outcomes();
+  });
 }
 
 void RecordAdmin::on(RecordCall call, const roles::AskAccesses& ask) {

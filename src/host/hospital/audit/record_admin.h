@@ -11,6 +11,8 @@ class RecordAdmin {
   RecordAdmin(RecordContext& context, RecordLetters& letters) : context_(context), letters_(letters) {}
   // Indexes older data, a little at a time, and keeps the indexes of the log up to date.
   void start();
+  // Finishes the staff log's events whose outcome depends on SUP, for as long as there are any.
+  void watch_outcomes();
 
   [[nodiscard]] roles::RecordStatus status();
   void on(RecordCall call, const roles::AskRecordStatus& ask);
@@ -19,6 +21,7 @@ class RecordAdmin {
   void on(const RecordCall& call, const roles::AskAuthorReads& ask);
   void on(const RecordCall& call, const roles::AskOpaqueLog& ask);
   void on(const RecordCall& call, const roles::AskEarlierLog& ask);
+  void on(const RecordCall& call, const roles::AwaitOutcome& awaited);
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::SearchLog& search);
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::SetCaseNumber& ask);
 
@@ -33,6 +36,8 @@ class RecordAdmin {
   RecordContext& context_;
   RecordLetters& letters_;
   DailyBudget case_number_budget_{daily_bytes, most_doctors};
+  Time sup_runs_since_ = context_.now();  // Since then SUP has been current, and no further outcome was awaited.
+  bool is_watching_ = false;
 };
 
 }  // namespace caduceus

@@ -66,7 +66,7 @@ void RecordEndings::when_journalled(const RecordCall& call, const roles::WriteSe
     const auto is_ready = [this, newest] {
       return !context_.step().get(roles::queued_endings, newest) || (applied_at_ == context_.chains().heights().sup && !has_journal());
     };
-    waiting_.push_back({call, is_ready, then});
+    waiting_.push_back({call, is_ready, then, call.caller == context_.self() ? Reject::not_confirmed : Reject::sup_behind});
     advance();
   });
 }
@@ -82,7 +82,7 @@ void RecordEndings::advance() {
     if (one.is_ready()) {
       one.then();
     } else if (one.ticks > patience) {
-      context_.refuse(one.call, Reject::sup_behind);
+      context_.refuse(one.call, one.when_late);
     } else {
       waiting_.push_back(std::move(one));
     }

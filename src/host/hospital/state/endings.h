@@ -19,8 +19,9 @@ class RecordEndings {
   [[nodiscard]] bool are_applied();
   // Calls `serve` when they have. Refuses the call as sup_behind if that takes more than a few seconds.
   void when_applied(const RecordCall& call, std::function<void()> serve);
-  // Writes a step, and answers once the journal has all that is queued. Refuses as when_applied() does: the right has
-  // ended all the same, and the caller asks again. A hospital that can keep no journal yet answers when the step is on disk.
+  // Writes a step, and answers once the journal has all that is queued. If that takes too long, the right has ended all the same. A
+  // patient is then refused as sup_behind and asks again, and the administrator is refused as not_confirmed. A hospital that can keep no
+  // journal yet answers when the step is on disk.
   void acknowledge(const RecordCall& call, const roles::WriteSet& step, roles::RecordResponse response);
   // Does the same, but calls `then` instead of answering.
   void when_journalled(const RecordCall& call, const roles::WriteSet& step, std::function<void()> then);
@@ -36,6 +37,7 @@ class RecordEndings {
     RecordCall call;
     std::function<bool()> is_ready;
     std::function<void()> then;
+    Reject when_late = Reject::sup_behind;
     unsigned ticks = 0;
   };
 

@@ -152,7 +152,7 @@ TEST_F(RecordsWorld, ARestoredHospitalAcknowledgesNoEndingByAnOldLevel) {
   change_tables([&](roles::WriteSet& step) { roles::after_restore(step, {.net = net()}, NodeClock::wall()); });
   start();
   const roles::UpdateDirectory change{{}, {}, {std::pair(doctor().identity(), roles::Profession::nurse)}};
-  EXPECT_EQ(refusal(hospital().identity(), change), name_of(Reject::sup_behind));
+  EXPECT_EQ(refusal(hospital().identity(), change), name_of(Reject::not_confirmed));
   sup_is_late_ = 0;
   EXPECT_EQ(refusal(hospital().identity(), change), "");
 }

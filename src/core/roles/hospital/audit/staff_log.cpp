@@ -26,6 +26,7 @@ struct IndexedStaffEntry {
 
 constexpr Table<std::uint64_t, StaffEntry> staff_entries{hospital_table::staff_entries};
 constexpr Table<StaffKey, IndexedStaffEntry> staff_lists{hospital_table::staff_lists};
+constexpr Table<std::uint64_t, AwaitOutcome> awaited_outcomes{hospital_table::awaited_outcomes};  // by the event's id
 constexpr HashChain staff_chain{staff_entries.id, 2};
 
 StaffList staff_list(StaffFacet facet, std::string_view value = {}) { return {facet, {std::string(value)}}; }
@@ -113,6 +114,27 @@ void log_node_action(WriteSet& step, std::string_view action, const Identity& su
   event.details.value = shown_text(details, StaffEvent::longest_details);
   if (subject.role == Role::patient) event.patients.items.push_back(subject);
   log_staff_event(step, std::move(event));
+}
+
+void await_outcome(WriteSet& step, const AwaitOutcome& awaited) {
+  log_staff_event(step, awaited.event);
+  step.put(awaited_outcomes, awaited.event.id, awaited);
+}
+
+bool awaits_outcomes(const WriteSet& step) { return step.has_under(awaited_outcomes, {}); }
+
+void finish_awaited_events(WriteSet& step, const std::function<bool(const TransactionHash&)>& is_committed, std::uint64_t sup_has_run) {
+  constexpr std::uint64_t longest_wait = 600'000;  // ms
+  std::vector<StaffEvent> finished;
+  step.for_each_under(awaited_outcomes, {}, [&](std::uint64_t /*id*/, AwaitOutcome one) {
+    const bool is_done = is_committed(one.transaction);
+    one.event.outcome = is_done ? StaffOutcome::done : StaffOutcome::failed;
+    if (is_done || sup_has_run >= longest_wait) finished.push_back(std::move(one.event));
+  });
+  for (StaffEvent& event : finished) {
+    step.erase(awaited_outcomes, event.id);
+    log_staff_event(step, std::move(event));
+  }
 }
 
 StaffLogList read_staff_log(const WriteSet& step, const ReadStaffLog& read) {

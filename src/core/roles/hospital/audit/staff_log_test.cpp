@@ -153,5 +153,49 @@ TEST_F(StaffLog, ACorrectedCaseNumberLeavesTheFirstInTheLog) {
   EXPECT_THAT(chain()[0].event.details.value, testing::EndsWith("ED-1"));
 }
 
+struct AwaitedOutcomes : StaffLog {
+  using Outcomes = std::vector<StaffOutcome>;
+
+  StaffEvent submit(const TransactionHash& transaction) {
+    StaffEvent started = event("colin", StaffKind::change, "revoke", {});
+    started.id = now.value();
+    started.outcome = StaffOutcome::started;
+    WriteSet step(tables);
+    await_outcome(step, {started, transaction});
+    tables.apply(step);
+    return started;
+  }
+  // Returns the log's outcomes afterwards, the newest first.
+  Outcomes look(const TransactionHash& committed, std::uint64_t sup_has_run) {
+    WriteSet step(tables);
+    finish_awaited_events(step, [&](const TransactionHash& one) { return one == committed; }, sup_has_run);
+    tables.apply(step);
+    Outcomes all;
+    const auto page = search_staff_log(WriteSet(tables), {});
+    for (const StaffEntry& entry : page.rows.items) all.push_back(entry.event.outcome);
+    return all;
+  }
+};
+
+TEST_F(AwaitedOutcomes, ALateDismissalFinishesItsEntry) {
+  submit({1});
+  submit({2});
+  EXPECT_EQ(look({3}, 599'999), (Outcomes{StaffOutcome::started, StaffOutcome::started}));
+  EXPECT_EQ(look({1}, 0), (Outcomes{StaffOutcome::started, StaffOutcome::done}));
+  EXPECT_TRUE(awaits_outcomes(WriteSet(tables)));
+  EXPECT_EQ(look({1}, 600'000), (Outcomes{StaffOutcome::failed, StaffOutcome::done}));
+  EXPECT_FALSE(awaits_outcomes(WriteSet(tables)));
+  EXPECT_EQ(chain().back().event.actor.account.value, "colin");
+}
+
+TEST_F(AwaitedOutcomes, TheConsolesOwnOutcomeStays) {
+  StaffEvent redundant = submit({1});
+  redundant.outcome = StaffOutcome::done;
+  add(redundant);
+  EXPECT_EQ(look({2}, 600'000), Outcomes{StaffOutcome::done});
+  EXPECT_EQ(chain().size(), 2U);
+  EXPECT_FALSE(awaits_outcomes(WriteSet(tables)));
+}
+
 }  // namespace
 }  // namespace caduceus::roles
