@@ -84,5 +84,8 @@ await runAndReset(net, async () => {
   // No other hospital is there to say that the code was replaced.
   for (const name of hospitals.slice(1)) await net.daemon(name).stop();
   await assert.rejects(recover('finder', cancelled.code), /none of the hospitals/);
-  await assert.rejects(net.of('h1', 'hospital', 'erase', '--record', kept.htxm, '--reason', 'alone'), /may already be erased/);
+  await assert.rejects(
+    net.of('h1', 'hospital', 'erase', '--record', kept.htxm, '--reason', 'alone'),
+    /saved at this hospital.*not_confirmed/,
+  );
 });

@@ -145,7 +145,9 @@ Result<void> register_profession(const HospitalFolder& folder, const MemberSecre
   const auto* const key = std::ranges::find(roles::profession_keys, given.profession);
   if (key == roles::profession_keys.end()) return {};
   const auto profession = static_cast<roles::Profession>(key - roles::profession_keys.begin());
-  return send_update(folder, hospital, {{}, {}, {std::pair(doctor, profession)}});
+  const Result<void> sent = send_update(folder, hospital, {{}, {}, {std::pair(doctor, profession)}});
+  // The profession is only the first step of an invitation or a licence, which must not count as made.
+  return !sent && sent.error().has_cause(Reject::not_confirmed) ? failure(Message::of(Reject::sup_behind)) : sent;
 }
 
 void publish_licences(const HospitalFolder& folder, const MemberSecrets& hospital, const Identity& doctor, const DoctorProfileInput& given,

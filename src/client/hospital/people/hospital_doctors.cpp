@@ -8,6 +8,7 @@
 #include "client/hospital/session/lost_periods.h"
 #include "client/hospital/session/order_client.h"
 #include "client/hospital/session/record_search.h"
+#include "client/hospital/session/staff_logging.h"
 #include "core/chain/revocation.h"
 #include "host/runtime/system.h"
 
@@ -254,7 +255,7 @@ Result<Reported<DoctorRevocationOutput>> change_list(Desk& desk, const LicenceIn
   const Time until = lost.empty() ? licence.expires : std::max(licence.expires, lost.back().until + longest_licence);
   const RevocationTerms terms{desk.self(), licence.doctor, until, action, licence, EncodedSignature::of(last.signature), wall_clock()};
   SystemRandom random;
-  TRY(const auto outcome, list.sup.submit(sign_terms(list.net, terms, desk.member().keys.aggregate, random)));
+  TRY(const auto outcome, submit_change(desk, list.sup, sign_terms(list.net, terms, desk.member().keys.aggregate, random)));
   Height height;
   if (const auto* const committed = std::get_if<sup::Committed>(&outcome)) {
     height = committed->height;

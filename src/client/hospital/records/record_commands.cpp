@@ -300,13 +300,7 @@ Result<Reported<HospitalErasure>> erase(Desk& desk, const EraseInput& input) {
   TRY(Reason reason, (words_in<1, 256>("--reason", input.reason + by)));
   TRY(const TransactionHash htxm, chosen_record(desk, input));
   if (desk.actor().channel == roles::StaffChannel::portal) return order_erasure(desk, {htxm, std::move(reason)});
-  TRY(const roles::RecordResponse response, desk.records().exchange(desk.self(), roles::EraseRecord{htxm, std::move(reason)}));
-  const auto* const refusal = std::get_if<Refusal>(&response);
-  if (refusal != nullptr && refusal->reason.value == name(Reject::sup_behind))
-    return failure(
-        "the record may already be erased here, but the other hospitals have not confirmed that: repeat this when they are back (sup_behind)"_t);
-  if (!std::holds_alternative<roles::ErasureReceipt>(response)) return RecordsClient::unexpected(desk.self(), response);
-  const auto& receipt = std::get<roles::ErasureReceipt>(response);
+  TRY(const roles::ErasureReceipt receipt, desk.ask(roles::EraseRecord{htxm, std::move(reason)}));
   Reported report(HospitalErasure{to_hex(receipt.htxm), true, receipt.time, receipt.reason.value});
   if (const auto found = find_records(desk, {.htxm = {to_hex(htxm)}}, {}); found && !found->rows.items.empty())
     report.output.patient = to_string(found->rows.items.front().record.patient);
