@@ -80,6 +80,11 @@ export const fixedFaults: Record<string, string> = {
     emergency by=staff-h1; emergency by=locum-h1`,
   'An unlock after a lifted bar has a notice of its own, and can be reported.': `join; firstCard; emergency by=staff-h4; report words=text;
     newCard old=used; emergency by=staff-h4; liftBar; 8 emergency by=staff-h4; report emergency=8 words=text; emergency by=staff-h4`,
+  'The answer to a report reaches a patient whose access the front desk has restored.':
+    'join; firstCard; emergency by=staff-h1; report words=text; restoreAccess; answerReport',
+  'The answer reaches new keys from a hospital that has no file of the patient.':
+    'join; firstCard; emergency by=staff-h4; report words=text; restoreAccess; answerReport',
+  'A second answer to a report is refused.': 'join; firstCard; emergency by=staff-h4; report words=text; answerReport; answerReport',
   'A bar outlasts new keys, and ends after 30 days.': `join; firstCard; emergency by=staff-h4; report words=text; signOutOthers from=phone;
     firstCard; days count=28; emergency by=staff-h4; days count=2; emergency by=staff-h4`,
 

@@ -44,7 +44,6 @@ const carerChanges = ['endRepresentation', 'mistakeCarer', 'withdrawCarer'];
 const changesEntry = ({ event, args }: Step) =>
   [...newKeys, ...carerChanges, 'visitDesk', 'rename', 'register'].includes(event) || (event === 'addHospital' && args.how === 'desk');
 const keyChanges = (sighting: Sighting) => stepsOf(sighting, ...newKeys);
-const hasNewKeysSince = (id: number, sighting: Sighting) => keyChanges(sighting).some((step) => step.id > id);
 const hasPostedWithdrawal = ({ fact }: MedicalRecord) =>
   fact.records.some(({ role, author }) => role === 'withdrawal' && author === 'post');
 
@@ -56,15 +55,6 @@ const sharesProduct = about(
 
 export const knownFaults: KnownFault[] = [
   // New keys, and ended rights
-  {
-    id: 'answer-after-new-keys',
-    what: 'The answer to a report does not reach a patient whose access the front desk has restored.',
-    patterns: {
-      'not done': (sighting) =>
-        /the answer about/.test(sighting.what) && hasNewKeysSince(sighting.emergency?.report?.id ?? Infinity, sighting),
-    },
-    example: 'join; firstCard; emergency by=staff-h1; report words=text; restoreAccess; answerReport',
-  },
   {
     id: 'withdrawn-upload-unnamed',
     what: 'After the front desk has restored access, the history lacks the emergency read of a document that the patient had withdrawn.',
@@ -172,12 +162,6 @@ export const knownFaults: KnownFault[] = [
     what: 'A registered patient is invited as a new one without a confirmation.',
     patterns: { accepted: after('inviteTwice') },
     example: 'join; inviteTwice',
-  },
-  {
-    id: 'second-answer',
-    what: 'A second answer to a report is taken as done, and discarded.',
-    patterns: { accepted: after('answerReport') },
-    example: 'join; firstCard; emergency by=staff-h4; report words=text; answerReport; answerReport',
   },
 
   // The hospitals' systems
