@@ -86,6 +86,6 @@ await runAndReset(net, async () => {
   await assert.rejects(recover('finder', cancelled.code), /none of the hospitals/);
   await assert.rejects(
     net.of('h1', 'hospital', 'erase', '--immediately', '--record', kept.htxm, '--reason', 'alone'),
-    /may already be erased/,
+    /saved at this hospital.*not_confirmed/,
   );
 });

@@ -54,15 +54,6 @@ const sharesProduct = about(
 export const knownFaults: KnownFault[] = [
   // New keys, and ended rights
   {
-    id: 'answer-after-new-keys',
-    what: 'The answer to a report does not reach a patient whose access the front desk has restored.',
-    patterns: {
-      'not done': (sighting) =>
-        /the answer about/.test(sighting.what) && hasNewKeysSince(sighting.emergency?.report?.id ?? Infinity, sighting),
-    },
-    example: 'join; firstCard; emergency by=staff-h1; report words=text; restoreAccess; answerReport',
-  },
-  {
     id: 'withdrawn-upload-unnamed',
     what: 'After the front desk has restored access, the history lacks the emergency read of a document that the patient had withdrawn.',
     patterns: {
@@ -104,12 +95,6 @@ export const knownFaults: KnownFault[] = [
     },
     example: `join; feed via=put kind=allergy label=none; feed via=put kind=medicine label=none; erase record=2 by=clerk; approveErasure;
       restoreAccess; consent to=staff-h2 follows=yes`,
-  },
-  {
-    id: 'second-answer',
-    what: 'A second answer to a report is taken as done, and discarded.',
-    patterns: { accepted: after('answerReport') },
-    example: 'join; firstCard; emergency by=staff-h4; report words=text; answerReport; answerReport',
   },
 
   // The hospitals' systems

@@ -133,11 +133,13 @@
   X(AskCaseNumbers,       ConsolePage<NumberedCase>,      administrator,                 audit_index,           15, console, 17) \
   X(ReviewEmergency,      ReviewOutcome,                  administrator,                 audit_index,           15, console, 3) \
   X(StaffEvent,           Done,                           administrator,                 nothing,               15, console, 14) \
+  X(AwaitOutcome,         Done,                           administrator,                 nothing,               15, consent, 28) \
   X(ReadStaffLog,         StaffLogList,                   administrator,                 nothing,               15, console, 15) \
   X(SearchStaffLog,       ConsolePage<StaffEntry>,        administrator,                 nothing,               15, console, 16) \
   X(AskStaffActivity,     StaffActivities,                linked_patient,                due_orders,            15, consent, 9) \
   X(DisputeWords,         Done,                           any_patient,                   nothing,               15, none, 15) \
   X(DisputedRecords,      Done,                           any_patient,                   nothing,               15, none, 25) \
+  X(AskPatientDisputes,   PatientDisputes,                administrator | any_patient,   nothing,               15, consent, 27) \
   X(AskDisputes,          DisputeList,                    administrator,                 nothing,               15, none, 19) \
   X(AnswerDispute,        Done,                           administrator,                 nothing,               60, none, 20) \
   /* consent */ \
@@ -191,7 +193,7 @@
   X(BeginPaperAttempt,    OrderOutcome,                   administrator,                 restore,               15, orders, 5) \
   X(FinishPaperOrder,     OrderOutcome,                   administrator,                 restore,               15, orders, 6) \
   X(ListPaperPatients,    PaperPage,                      administrator,                 restore,               15, orders, 7) \
-  X(ListCancelledErasures, ConsolePage<CancelledErasure>, administrator,                 nothing,               15, consent, 27) \
+  X(ListCancelledErasures, ConsolePage<CancelledErasure>, administrator,                 nothing,               15, consent, 26) \
   /* restore */ \
   X(MakeCheckpoint,       Checkpoint,                     administrator,                 nothing,               60, none, 21) \
   X(StateBackup,          Done,                           administrator,                 nothing,               15, none, 70) \

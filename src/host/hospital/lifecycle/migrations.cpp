@@ -65,6 +65,7 @@ constexpr TableMigrations<Time> hospital_migrations{
     [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> {
       return roles::withdraw_ended_representations(step, from);
     },
+    [](roles::WriteSet& step, const Bytes& from, Time /*now*/) -> Result<Bytes> { return roles::index_disputes_by_patient(step, from); },
 };
 
 }  // namespace
