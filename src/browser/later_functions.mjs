@@ -16,7 +16,7 @@ const sharingAndHiding =
   /^\d+:caduceus::(\\28anonymous[^:]*::)?(proposal|run_grant|run_extend|run_decline|revoke|list_shared|take_records_back|say_offer|OfferFinder::add_reader|exclude|include|effects_of|judge_for_name_lists|update_name_lists|choose_from_chart|may_change_marks|unjudged_records)\\28/;
 
 const rarelyAsked =
-  /^\d+:caduceus::(\\28anonymous[^:]*::)?(dispute|lift_doctors_bar|leave_hospital|replace_keys|report_record_error|save_receipt|show_staff_activity)\\28/;
+  /^\d+:caduceus::(\\28anonymous[^:]*::)?(dispute|lift_doctors_bar|leave_hospital|replace_keys|endings_in_words|report_record_error|save_receipt|show_staff_activity)\\28/;
 
 const [module, functionMap] = process.argv.slice(2, 4).map((file) => readFileSync(file, "utf8"));
 const [header, ...bodies] = module.split("\n (func ");

@@ -3,8 +3,8 @@
 #include "browser/folder.h"
 #include "browser/password_change.h"
 #include "client/patient/account/replaced_keys.h"
+#include "client/patient/session/wallet_names.h"
 #include "core/roles/patient/account/patient_succession.h"
-#include "core/roles/patient/session/family_members.h"
 #include "host/store/durable_file.h"
 #include "host/store/public_file.h"
 
@@ -37,12 +37,12 @@ std::optional<std::pair<Identity, KeyReplacement>> stored_replacement(const Wall
 }
 
 nlohmann::json replacement_json(const KeyReplacement& replacement) {
-  nlohmann::json json{{"had_card", replacement.had_card}, {"had_fingers", replacement.had_fingers}};
+  nlohmann::json json{
+      {"had_card", replacement.had_card}, {"had_fingers", replacement.had_fingers}, {"had_links", replacement.had_links.value.has_value()}};
   const auto add = [&](const char* key, const std::vector<Identity>& all) {
     json[key] = nlohmann::json::array();
     for (const Identity& one : all) json[key].push_back(short_name(one));
   };
-  add("doctors", replacement.doctors.items);
   add("waiting", replacement.waiting.items);
   add("unread", replacement.unread.items);
   return json;
@@ -67,20 +67,11 @@ Result<void> enrol_and_switch(std::unique_ptr<Wallet>& wallet) {
   return {};
 }
 
-// The list names whoever is still exposed, and has the code for another attempt.
-Result<void> carry_family(const Wallet& old, Wallet& wallet) {
-  using roles::patient::family_members;
-  roles::WriteSet step = wallet.step();
-  old.step().for_each_under(family_members, {}, [&](const auto& id, const auto& member) { step.put(family_members, id, member); });
-  return wallet.commit(step);
-}
-
 Result<std::vector<Message>> move_records(Wallet& wallet) {
   if (!old_wallet) {
     TRY(old_wallet, Wallet::open(old_folder, wallet.passphrase().text(), wallet.language()));
   }
   old_wallet->speak(wallet.language());
-  if (!stored_replacement(wallet)) TRY_VOID(carry_family(*old_wallet, wallet));
   TRY(Report report, replace_keys(*old_wallet, wallet));
   if (!report.missing.empty()) return std::move(report.troubles);
   old_wallet.reset();
@@ -112,10 +103,9 @@ Result<void> dismiss_shut_out(Wallet& wallet) {
   return wallet.commit(step);
 }
 
-Report what_ends(const Wallet& wallet) {
-  KeyReplacement replacement;
-  note_what_ends(replacement, wallet.step(), wall_clock());
-  return with_keys({}, replacement_json(replacement));
+Report what_ends(Wallet& wallet) {
+  refresh_names(wallet, true);  // A wallet that was just recovered does not know its doctors' names.
+  return Report{{"endings", "", endings_in_words(wallet)}};
 }
 
 void note_whether_signed_out(const Result<Report>& synced) {

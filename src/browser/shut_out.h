@@ -19,8 +19,8 @@ void begin_shut_out();  // unless one is under way
 // Forgets a shut-out that is done.
 [[nodiscard]] Result<void> dismiss_shut_out(Wallet& wallet);
 
-// Reports the grants and emergency locks that a shut-out would end.
-[[nodiscard]] Report what_ends(const Wallet& wallet);
+// Reports what a shut-out would end, in sentences.
+[[nodiscard]] Report what_ends(Wallet& wallet);
 // Remembers from the outcome of a sync whether this device was shut out. Nothing is erased: a front desk can undo it.
 void note_whether_signed_out(const Result<Report>& synced);
 // Adds is_question_due, is_signed_out and shut_out.

@@ -11,13 +11,10 @@ import { Fault, type FaultKind } from "./messages.ts";
 import { settlePassword } from "./password_change.ts";
 import { WalletWorker } from "./wallet_worker.ts";
 
-export interface Ending {
-  doctors: string[]; // whose grants end
+export interface ShutOut {
   had_card: boolean;
   had_fingers: boolean;
-}
-
-export interface ShutOut extends Ending {
+  had_links: boolean;
   stage: "enrolling" | "moving" | "done";
   waiting: string[]; // hospitals at which the old devices still work
   unread: string[]; // hospitals whose earlier access history may be incomplete

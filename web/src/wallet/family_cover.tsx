@@ -79,6 +79,7 @@ export function FamilyProgress({ person }: { person: Person }) {
         <p>{say(state, { name: nameOf(one) })}</p>
         {isUnderWay(one) && <Messages of={attemptOf(one).troubles} />}
         {one.standing.shut_out?.had_fingers && <p>{say("ends_fingers")}</p>}
+        {one.standing.shut_out?.had_links && <p>{say("links_ended")}</p>}
         {unread.length > 0 && <p>{say("history_gap", { names: formatList(unread.map(hospitalName)) })}</p>}
       </div>
     );

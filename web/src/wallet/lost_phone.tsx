@@ -2,14 +2,14 @@
 import { useEffect, useState } from "preact/hooks";
 import { formatList } from "../format.ts";
 import { useProgress } from "../live.ts";
-import { hospitalName, memberName } from "../names.ts";
+import { hospitalName } from "../names.ts";
 import { Button, Card, Details, Dialog, Loading, Messages, Notice, Page, Progress, Tick, Troubles } from "../parts/index.ts";
 import { useOutageBox } from "../parts/outage.ts";
 import { useExplain } from "../problems.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/keys.ts";
 import { say as sayWallet } from "../words/wallet.ts";
-import { type Ending, family, nameOf, type Person, redraw, removeOpenPerson } from "./family.ts";
+import { family, nameOf, type Person, redraw, removeOpenPerson } from "./family.ts";
 import { openEntries, readLists, restoreFamily, shutOutTogether } from "./family_codes.ts";
 import { FamilyProgress, StillExposed } from "./family_cover.tsx";
 import { tiedTo } from "./family_plan.ts";
@@ -73,14 +73,15 @@ function inseparableFrom(person: Person): Person[] {
   return [...new Set([...tied, ...restored.map((one) => one.person)])];
 }
 
-async function endingsOfAll(): Promise<Map<Person, Ending>> {
+// The wallet words these sentences, from the list that also decides what it keeps.
+async function endingsOfAll(): Promise<Map<Person, string[]>> {
   await readLists();
-  const read = async ({ person }: Input) => [person, (await person.worker.ask<Ending>("what-ends")).report] as const;
+  const read = async ({ person }: Input) => [person, (await person.worker.ask<{ endings: string[] }>("what-ends")).report.endings] as const;
   return new Map(await Promise.all(openEntries().map(read)));
 }
 
 function Confirmation({ person }: Input) {
-  const [endings, setEndings] = useState<Map<Person, Ending>>();
+  const [endings, setEndings] = useState<Map<Person, string[]>>();
   const [ticked, setTicked] = useState<Person[]>([]);
   const [error, setError] = useState("");
   useEffect(() => void endingsOfAll().then(setEndings, (reason: Error) => setError(reason.message)), [openEntries().length]);
@@ -89,12 +90,7 @@ function Confirmation({ person }: Input) {
   const isSafe = (one: Person) => person.standing.is_question_due && one.standing.shut_out;
   const left = family.people.filter((one) => one.standing.has_keys && !people.includes(one) && !isSafe(one));
   const optional = [...endings.keys()].filter((one) => !isFormerWard(one) && (left.includes(one) || ticked.includes(one)));
-  const all = people.flatMap((one) => endings.get(one) ?? []);
-  const ending: Ending = {
-    doctors: [...new Set(all.flatMap((one) => one.doctors))],
-    had_card: all.some((one) => one.had_card),
-    had_fingers: all.some((one) => one.had_fingers),
-  };
+  const sentences = [...new Set(people.flatMap((one) => endings.get(one) ?? []))];
   // A recovery code has just proved who is holding the phone.
   const onConfirm = async () =>
     (people.every((one) => one.standing.is_question_due) || (await unlockAgain())) && shutOutTogether(person, people);
@@ -113,11 +109,9 @@ function Confirmation({ person }: Input) {
       ))}
       <p>{say("you_keep")}</p>
       <ul class="steps">
-        {ending.doctors.length > 0 && <li>{say("ends_grants", { names: formatList(ending.doctors.map(memberName)) })}</li>}
-        <li>{say("ends_code")}</li>
-        {ending.had_card && <li>{say("ends_card")}</li>}
-        {ending.had_fingers && <li>{say("ends_fingers")}</li>}
-        <li>{say("ends_requests")}</li>
+        {sentences.map((sentence) => (
+          <li key={sentence}>{sentence}</li>
+        ))}
       </ul>
       <StillExposed person={person} left={left} />
       <p class="hint">{say("not_erased")}</p>
@@ -188,6 +182,7 @@ export function ShutOutNotice({ person }: Input) {
       {shutOut.stage !== "enrolling" && (
         <Notice tone={isDone ? "good" : "info"} title={say(isDone ? "all_out" : "left_to_do")}>
           <p>{say("show_new_code")}</p>
+          {shutOut.had_links && <p>{say("links_ended")}</p>}
           {shutOut.unread.length > 0 && <p>{say("history_gap", { names: hospitalsIn(shutOut.unread) })}</p>}
           <div class="actions">
             {(lacksCard || shutOut.had_fingers) && (

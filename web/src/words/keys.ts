@@ -18,19 +18,13 @@ export const { say, table } = wordsOf({
   ],
   go_back: ["Go back", "返回"],
   you_keep: [
-    "You keep your records, the list of who read them, and what you have hidden from emergencies. This changes:",
-    "您的病历、访问记录，以及“急救时隐藏”的设置都会保留。以下内容会有变化：",
+    "You keep your records, the list of who read them, what you have hidden, and the details on your card. This changes:",
+    "您的病历、访问记录、隐藏设置和急救卡上显示的信息都会保留。以下内容会有变化：",
   ],
-  ends_grants: ["Sharing with {names} ends.", "对{names}的授权将终止。"],
-  ends_code: [
-    "Your recovery code and backup files stop working. You get a new code, which you also need for any device that you still use.",
-    "原恢复码和备份文件将失效。您会得到新的恢复码，仍要使用的其他设备需用它重新登录。",
-  ],
-  ends_card: ["Your emergency card stops working. You can make a new one straight away.", "原急救卡将失效，您可以随即制作新卡。"],
   ends_fingers: ["Your fingerprints have to be set up again for emergencies.", "急救用的指纹需要重新录入。"],
-  ends_requests: [
-    "Your doctors have to scan your code again, and repeat any open request. Notifications have to be turned on again.",
-    "医生需要重新扫描您的二维码，并重新发送尚未答复的请求。通知也需要重新开启。",
+  links_ended: [
+    "Earlier links to a health summary no longer work. Make a new link for anyone who still needs one.",
+    "此前的健康摘要链接已失效。如对方仍需查看，请重新创建链接。",
   ],
   covers: ["This covers: {names}.", "本次操作包括：{names}。"],
   covers_why: [
@@ -68,6 +62,10 @@ export const { say, table } = wordsOf({
   code_covers: ["{holder}'s recovery code also brings back {name}'s records.", "{holder}的恢复码可一并找回{name}的病历。"],
   code_omits: ["If this phone is lost, {name} needs their own recovery code.", "如果本手机丢失，{name}需使用自己的恢复码。"],
   include_in_code: ["Let {holder}'s code bring back {name}", "允许用{holder}的恢复码找回{name}"],
+  code_before_removal: [
+    "After the removal, your own code no longer brings back the records of {name}. Keep this code, which is theirs. The removal follows when you have confirmed it.",
+    "移除后，您自己的恢复码将无法再找回{name}的病历。请保存下面这个属于{name}的恢复码，确认保存后即会移除。",
+  ],
   change_password: ["Change password", "修改密码"],
   password_why: [
     "One password unlocks everybody's records on this device. You confirm the change with your current password or passkey.",

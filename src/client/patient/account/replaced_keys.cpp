@@ -12,7 +12,9 @@
 #include "client/patient/session/wallet_names.h"
 #include "client/patient/sharing/patient_grants.h"
 #include "client/patient/sync/patient_sync.h"
+#include "core/base/shown_text.h"
 #include "core/base/sort_by.h"
+#include "core/clinical/text/format.h"
 #include "core/roles/patient/account/patient_recovery.h"
 #include "core/roles/patient/account/patient_succession.h"
 
@@ -81,6 +83,33 @@ std::vector<std::string> short_names_of(const std::vector<Identity>& all) {
   return names;
 }
 
+// The switch has no default, so an ending without a sentence does not compile.
+Message sentence_of_ending(roles::AfterNewKeys ending, const std::string& readers, const std::string& links) {
+  using enum roles::AfterNewKeys;
+  switch (ending) {
+    case by_scope:
+    case copied:
+    case copied_once:
+    case converted:
+    case remade: break;
+    case consents_end:
+      return Message("Sharing with {0} ends. They get no new records, not even an allergy, until you share again."_t, {readers});
+    case links_end: return Message("Your links to a health summary stop working: {0}."_t, {links});
+    case devices_end:
+      return Message(
+          "Your recovery code and backup files stop working. You need a new code, also for any other device that you still use."_t);
+    case card_ends: return Message("Your emergency card stops working. You can make a new one straight away."_t);
+    case fingers_end: return Message("Your fingerprints have to be set up again for emergencies."_t);
+    case lookup_ends: return Message("In an emergency, doctors cannot find you by name or identity number until you allow that again."_t);
+    case emergencies_end: return Message("Any emergency access that is open now ends."_t);
+    case leaving_ends: return Message("Your choice to remove a hospital or close your account is cancelled. You can make it again."_t);
+    case requests_end: return Message("Your doctors have to scan your code again, and repeat any open request."_t);
+    case notifications_end: return Message("Notifications have to be turned on again."_t);
+    case numbers_end: return Message("Your records get new numbers."_t);
+  }
+  return {};
+}
+
 // One attempt at the hospitals that have not confirmed.
 class KeyReplacer {
  public:
@@ -121,7 +150,10 @@ class KeyReplacer {
       const Asker asker = askers.of(one);
       accesses.push_back(pat::as_earlier(old, one, asker.employer, asker.is_signed));
     }
-    pat::note_what_ends(state_, old, wall_clock());
+    const auto endings = pat::what_ends(old, wall_clock()).endings;
+    state_.had_card = state_.had_card || endings.contains(roles::AfterNewKeys::card_ends);
+    state_.had_fingers = state_.had_fingers || endings.contains(roles::AfterNewKeys::fingers_end);
+    if (endings.contains(roles::AfterNewKeys::links_end)) state_.had_links = {true};
     roles::WriteSet step = wallet_.step();
     pat::carry_over(step, old, before(), accesses);
     carry_over_consents(step, old, wall_clock());
@@ -196,6 +228,18 @@ Result<void> enrol_successor(Wallet& old, const std::filesystem::path& folder) {
   return {};
 }
 
+std::vector<std::string> endings_in_words(const Wallet& old) {
+  const pat::WhatEnds found = pat::what_ends(old.step(), wall_clock());
+  clinical::Texts readers, links, sentences;
+  for (const Identity& one : found.readers) readers.push_back(doctor_in_words(old, one));
+  for (const pat::OwnLink& one : found.links)
+    links.push_back(one.label.value.empty() ? old.say("the link made on {0}"_t, {to_text(one.made)}) : one_line(one.label.value));
+  const clinical::Formatter format(old.language());
+  for (const roles::AfterNewKeys ending : found.endings)
+    sentences.push_back(old.say(sentence_of_ending(ending, format.list(readers), format.list(links))));
+  return sentences;
+}
+
 Result<Report> replace_keys(Wallet& old, Wallet& wallet) {
   const Identity &before = old.self().identity(), &patient = wallet.self().identity();
   if (before == patient || old.net() != wallet.net())
@@ -206,19 +250,15 @@ Result<Report> replace_keys(Wallet& old, Wallet& wallet) {
   Report report{{"identity", "", to_string(patient)}, {"before", "", to_string(before)}};
   TRY_VOID(follow_departures(old, report.troubles));
   TRY_VOID(follow_departures(wallet, report.troubles));
+  const std::vector<std::string> endings = endings_in_words(old);
   TRY(const pat::KeyReplacement state, KeyReplacer(old, wallet).run(report.troubles));
   look_for_earlier_keys(wallet);
   if (const auto synced = sync(wallet); !synced) report.troubles.push_back(synced.error());
   const std::vector<std::string> moved = short_names_of(state.moved.items), waiting = short_names_of(state.waiting.items);
-  report.add({"hospitals", "", moved}).add({"waiting", "", waiting});
-  if (!moved.empty())
-    report.say(wallet.say(
-        "Your records at {0} belong to your new keys now, and all grants made with the old keys have ended. Give your doctors your new card, set up emergency access again, and write down a new recovery code."_t,
-        {ShownValue(moved).text()}));
-  for (const SharingOffer& one : sharing_offers(wallet.step(), wall_clock())) {
-    if (one.kind == OfferKind::renewal)
-      report.say(wallet.say("Sharing with {0} ended with your old keys. They get no new records, not even an allergy."_t,
-                            {doctor_in_words(wallet, one.reader)}));
+  report.add({"hospitals", "", moved}).add({"waiting", "", waiting}).add({"endings", "", endings});
+  if (!moved.empty()) {
+    report.say(wallet.say("Your records at {0} belong to your new keys now. This changes:"_t, {ShownValue(moved).text()}));
+    for (const std::string& sentence : endings) report.say(sentence);
   }
   for (const Identity& hospital : state.unread.items)
     report.say(

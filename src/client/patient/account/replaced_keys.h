@@ -12,9 +12,12 @@ namespace caduceus {
 // its hospitals gives a token; as start_patient().
 [[nodiscard]] Result<void> enrol_successor(Wallet& old, const std::filesystem::path& folder);
 
-// Has every hospital end the old name and move its records. The old grants, emergency card and recovery code end, and the
-// access history carries over. While a hospital has not confirmed, the report's `missing` says so, and the old wallet is
-// still needed. Errors: both wallets are one patient's, or of two networks.
+// Returns one sentence for each thing that ends if this wallet's keys are replaced. The app's confirmation and the command show these.
+[[nodiscard]] std::vector<std::string> endings_in_words(const Wallet& old);
+
+// Has every hospital end the old name and move its records. All that endings_in_words() does not list carries over. While a
+// hospital has not confirmed, the report's `missing` says so, and the old wallet is still needed.
+// Errors: both wallets are one patient's, or of two networks.
 [[nodiscard]] Result<Report> replace_keys(Wallet& old, Wallet& wallet);
 
 }  // namespace caduceus

@@ -25,11 +25,15 @@ enum class Retention : std::uint8_t {
 // Says whether all devices of a patient have the same rows.
 enum class DeviceScope : std::uint8_t { per_device, shared };
 
+// Says what becomes of a wallet's table when the patient gets new keys. patient/session/patient_tables.h defines it.
+enum class AfterNewKeys : std::uint8_t;
+
 struct TableDeclaration {
   TableOwner owner{};
   TableId id = 0;
   Retention retention{};
   DeviceScope scope = DeviceScope::per_device;
+  AfterNewKeys after_new_keys{};
   // A wallet's recovery backup takes tables from rank 1 upwards while it has room. It omits those of rank 0.
   std::uint8_t recovery_rank = 0;
 };

@@ -7,19 +7,25 @@
 #include "core/roles/patient/audit/patient_bars.h"
 #include "core/roles/patient/audit/patient_news.h"
 #include "core/roles/patient/emergency/patient_locks.h"
-#include "core/roles/patient/records/patient_error_reports.h"
 #include "core/roles/patient/records/patient_history.h"
+#include "core/roles/patient/session/own_standings.h"
 #include "core/roles/records/record_origin.h"
 
 namespace caduceus::roles::patient {
 namespace {
 
 // Copies the rows under a prefix that the new wallet does not have.
-template <class K, class V>
-void carry_rows(WriteSet& step, const WriteSet& old, const Table<K, V>& table, ByteView prefix = {}) {
-  old.for_each_under(table, prefix, [&](const K& key, const V& value) {
-    if (!step.has_under(table, encode(key))) step.put(table, key, value);
+void carry_rows(WriteSet& step, const WriteSet& old, TableId table, ByteView prefix = {}) {
+  old.for_each_bytes(table, prefix, prefix, [&](ByteView key, ByteView value) {
+    const Bytes own(key.begin(), key.end());
+    if (!step.get_bytes(table, own)) step.put_bytes(table, own, SecretBytes(value));
+    return true;
   });
+}
+
+bool is_copied_to_new_keys(const TableDeclaration& table, bool is_first_attempt) {
+  if (table.after_new_keys == AfterNewKeys::by_scope) return table.scope == DeviceScope::shared;
+  return table.after_new_keys == AfterNewKeys::copied || (table.after_new_keys == AfterNewKeys::copied_once && is_first_attempt);
 }
 
 void carry_accesses(WriteSet& step, const Identity& before, std::span<const EarlierAccess> accesses) {
@@ -65,43 +71,70 @@ void carry_orphaned_records(WriteSet& step, const WriteSet& old) {
     const Identity hospital = record.name().hospital;
     const auto gone = old.get(departures, hospital);
     if (!gone || gone->successor || step.get(held_records, record.name())) continue;
-    carry_rows(step, old, departures, encode(hospital));
-    carry_rows(step, old, visits, encode(hospital));
-    carry_rows(step, old, batch_sizes, encode(hospital));
-    carry_rows(step, old, record_bytes, record.htxm());
-    carry_rows(step, old, record_notes, record.htxm());
+    carry_rows(step, old, departures.id, encode(hospital));
+    carry_rows(step, old, visits.id, encode(hospital));
+    carry_rows(step, old, batch_sizes.id, encode(hospital));
+    carry_rows(step, old, record_bytes.id, record.htxm());
+    carry_rows(step, old, record_notes.id, record.htxm());
     step.put(records_by_hash, record.htxm(), record.name());
     step.put(held_records, record.name(), record);
   }
 }
 
-}  // namespace
+// A hospital cancels such a choice when it moves the records, because a thief may have made it.
+bool has_pending_own_leave(const std::pair<Identity, HeldStanding>& at) {
+  const auto is_own = [](const Leaving& one) { return one.state == LeaveState::pending && !one.is_by_desk; };
+  const HeldStanding& held = at.second;
+  return is_own(held.standing.hospital) || is_own(held.standing.account) ||
+         std::ranges::any_of(held.unconfirmed.items, &LeaveChoice::leaves);
+}
 
-void note_what_ends(KeyReplacement& replacement, const WriteSet& old, Time now) {
-  auto uses = uses_of_grants(old);
-  std::vector<Identity>& ended = replacement.doctors.items;
-  for (const GrantView& grant : open_grants(old, now)) {
-    const bool is_in_force = standing_of(grant.held, uses[grant.held.policy.id], now) == GrantStanding::in_force;
-    if (is_in_force && std::ranges::count(ended, grant.reader()) == 0) ended.push_back(grant.reader());
-  }
-  for (const threshold::LockName& lock : own_locks(old)) {
-    (lock.kind == threshold::ScanKind::card ? replacement.had_card : replacement.had_fingers) = true;
+// Says whether the patient has anything that this ending takes. REQUIRES: `found` has its readers and links.
+bool is_lost_with_keys(AfterNewKeys ending, const WriteSet& old, const WhatEnds& found) {
+  const auto is_card = [](const threshold::LockName& lock) { return lock.kind == threshold::ScanKind::card; };
+  switch (ending) {
+    case AfterNewKeys::consents_end: return !found.readers.empty();
+    case AfterNewKeys::links_end: return !found.links.empty();
+    case AfterNewKeys::card_ends: return std::ranges::any_of(own_locks(old), is_card);
+    case AfterNewKeys::fingers_end: return !std::ranges::all_of(own_locks(old), is_card);
+    case AfterNewKeys::lookup_ends: {
+      const EmergencyChoices choices = setup_of(old).choices;
+      return choices.by_name || choices.by_number;
+    }
+    case AfterNewKeys::emergencies_end: return !own_locks(old).empty();
+    case AfterNewKeys::leaving_ends: return std::ranges::any_of(all_standings(old), has_pending_own_leave);
+    default: return ending >= AfterNewKeys::consents_end;
   }
 }
 
+}  // namespace
+
+WhatEnds what_ends(const WriteSet& old, Time now) {
+  WhatEnds found;
+  auto uses = uses_of_grants(old);
+  for (const GrantView& grant : open_grants(old, now)) {
+    const bool is_in_force = standing_of(grant.held, uses[grant.held.policy.id], now) == GrantStanding::in_force;
+    if (is_in_force && std::ranges::count(found.readers, grant.reader()) == 0) found.readers.push_back(grant.reader());
+  }
+  old.for_each_under(own_links, {}, [&](const LinkHandle& /*handle*/, OwnLink link) {
+    if (!link.is_over && link.revocation == LinkRevocation::none && now < link.expires) found.links.push_back(std::move(link));
+  });
+  for (const TableDeclaration& table : patient_table::all) {
+    if (is_lost_with_keys(table.after_new_keys, old, found)) found.endings.insert(table.after_new_keys);
+  }
+  return found;
+}
+
 void carry_over(WriteSet& step, const WriteSet& old, const Identity& before, std::span<const EarlierAccess> accesses) {
+  const bool is_first_attempt = !step.has_under(key_replacements, encode(before));
+  for (const TableDeclaration& table : patient_table::all) {
+    if (is_copied_to_new_keys(table, is_first_attempt)) carry_rows(step, old, table.id);
+  }
   carry_accesses(step, before, accesses);
-  for (const SeenTable& seen : {seen_records, seen_emergencies, seen_answers}) carry_rows(step, old, seen);
-  carry_rows(step, old, own_names);
   carry_disputes(step, old);
   old.for_each_under(doctor_bars, {}, [&](const auto& /*doctor*/, const Bar& bar) { keep_later_bar(step, bar); });
-  carry_rows(step, old, held_excerpt_reads);
   carry_orphaned_records(step, old);
   carry_withdrawn_documents(step, old);
-  carry_rows(step, old, held_exclusions);
-  carry_rows(step, old, own_choices);
-  carry_rows(step, old, own_error_reports);
-  carry_rows(step, old, seen_error_answers);
 }
 
 }  // namespace caduceus::roles::patient

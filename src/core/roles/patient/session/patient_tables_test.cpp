@@ -25,5 +25,12 @@ TEST(patient_tables, a_recovery_backup_has_only_what_released_wallets_read) {
   EXPECT_EQ(ranked, (std::set<int>{62, 67, 68, 69, 70, 75, 76, 77, 78, 79, 80, 82, 85, 103, 148}));
 }
 
+// An ending that no table names would never be shown.
+TEST(patient_tables, each_ending_is_named_by_a_table) {
+  std::set<AfterNewKeys> named;
+  for (const TableDeclaration& table : patient_table::all) named.insert(table.after_new_keys);
+  EXPECT_EQ(named.size(), static_cast<std::size_t>(AfterNewKeys::numbers_end) + 1);
+}
+
 }  // namespace
 }  // namespace caduceus::roles
