@@ -103,6 +103,9 @@ async function removeAndAddAgain() {
   await tab.press(`Remove ${child.name} from this device`);
   await tab.confirm('Yes, remove');
   await tab.unlock();
+  await tab.sees(`your own code no longer brings back the records of ${child.name}`);
+  assert.equal((await storedFolders(tab)).length, 2);
+  assert.equal(await tab.confirmCode(), child.code);
   await isShown(parent);
   assert.equal((await storedFolders(tab)).length, 1);
   await tab.press('Records of');

@@ -1,7 +1,7 @@
 // Keeps the wallets' lists of the family current, restores a family from one, and signs out their other devices together.
 import type { Recovery } from "../patient/operations.ts";
 import { family, knownName, type Person, recoverBeside, redraw } from "./family.ts";
-import { carries, type Entry, isRowOf, type Member } from "./family_plan.ts";
+import { carries, type Entry, hasCodeOf, isRowOf, type Member } from "./family_plan.ts";
 import { readNote } from "./folders.ts";
 import { hurry } from "./rounds.ts";
 import { beginShutOut, isUnderWay, updateStanding } from "./shut_out.ts";
@@ -37,6 +37,13 @@ export const readLists = () => Promise.all(openEntries().map(({ person }) => rea
 export function absentMembers(person: Person): Member[] {
   const all = openEntries();
   return entryOf(person).members.filter((row) => !all.some((one) => isRowOf(row, one, all)));
+}
+
+// Says whether another wallet on this phone has the person's recovery code, which its owner may then never have seen.
+export async function isCodeCarried(person: Person): Promise<boolean> {
+  await readLists();
+  const all = openEntries();
+  return all.some((holder) => holder.person !== person && hasCodeOf(holder, entryOf(person), all));
 }
 
 // Whoever cannot be restored stays among absentMembers().

@@ -1,5 +1,6 @@
 // The recovery sheet of the first run. A browser may remove what it stores, so no record is shown before the hospitals have an
 // encrypted backup, and the patient has shown that they kept its code.
+import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button, Form, Loading, Page, TextField, Troubles, useWork, WorkNews } from "../parts/index.ts";
 import { call, type Recovery } from "../patient/operations.ts";
@@ -12,6 +13,22 @@ import { knownName, type Person, redraw, type Standing } from "./family.ts";
 import { ask } from "./program.ts";
 
 export function FirstCode({ person }: { person: Person }) {
+  const onKept = async () => {
+    person.standing = (await ask<Standing>("code-written")).report;
+    redraw();
+  };
+  return <KeepCode person={person} lead={say("code_first_why")} onKept={onKept} />;
+}
+
+interface Input {
+  person: Person;
+  lead: string;
+  onKept: () => Promise<void>;
+  children?: ComponentChildren;
+}
+
+// Shows the shown person's code, and goes on once its end has been typed.
+export function KeepCode({ person, lead, onKept, children }: Input) {
   const [recovery, setRecovery] = useState<Recovery>();
   const [isChecking, setChecking] = useState(false);
   const [error, setError] = useState("");
@@ -21,16 +38,12 @@ export function FirstCode({ person }: { person: Person }) {
       (reason: Error) => setError(reason.message),
     );
   useEffect(() => void draw(), []);
-  const onKept = async () => {
-    person.standing = (await ask<Standing>("code-written")).report;
-    redraw();
-  };
 
   if (recovery && isChecking) return <Check code={recovery.code} onKept={onKept} onBack={() => setChecking(false)} />;
   const advice = say("sheet_advice", { link: `${location.origin}/wallet` });
   const sheet = [recovery?.code, knownName(person), advice].filter(Boolean).join("\n\n");
   return (
-    <Page title={say("code_first")} lead={say("code_first_why")}>
+    <Page title={say("code_first")} lead={lead}>
       {recovery ? (
         <>
           <RecoveryPaper of={recovery}>
@@ -51,6 +64,7 @@ export function FirstCode({ person }: { person: Person }) {
       ) : (
         <Loading />
       )}
+      {children}
     </Page>
   );
 }

@@ -15,16 +15,18 @@ import { ChangePassword } from "./change_password.tsx";
 import { CodeForWhom } from "./code_for_whom.tsx";
 import { ConnectionNews } from "./connection_news.tsx";
 import { deskCode, setDeskCode } from "./desk_code.ts";
-import { keepSteps, lock, type Person } from "./family.ts";
+import { family, keepSteps, lock, nameOf, type Person, removeOpenPerson } from "./family.ts";
+import { isCodeCarried } from "./family_codes.ts";
 import { FamilyCover } from "./family_cover.tsx";
 import { FirstCard } from "./first_card.tsx";
+import { KeepCode } from "./first_code.tsx";
 import { idleMinutes } from "./idle.ts";
 import { ShutOutNotice, ShutOutOthers } from "./lost_phone.tsx";
 import { RemovePerson } from "./remove_person.tsx";
 import { FamilyNews, Switcher, switchToNew } from "./switcher.tsx";
 import { UpdateNotice } from "./update.tsx";
 
-function ThisDevice() {
+function ThisDevice({ onRemove }: { onRemove: () => Promise<void> }) {
   const [isKept, setKept] = useState(true);
   useEffect(() => void navigator.storage.persisted?.().then(setKept), []);
   return (
@@ -32,8 +34,22 @@ function ThisDevice() {
       <p>{say("locks_itself", { n: idleMinutes })}</p>
       {!isKept && <p>{say("not_kept")}</p>}
       {!isKept && !isInstalled() && <p class="hint">{say("keep_longer")}</p>}
-      <RemovePerson />
+      <RemovePerson onConfirmed={onRemove} />
     </Card>
+  );
+}
+
+// Removing a person also removes their code from the wallet that carries it.
+function CodeBeforeRemoval({ person, onCancel }: { person: Person; onCancel: () => void }) {
+  const remove = async () => {
+    if (person === family.shown) await removeOpenPerson();
+  };
+  return (
+    <KeepCode person={person} lead={sayKeys("code_before_removal", { name: nameOf(person) })} onKept={remove}>
+      <Button kind="plain" onPress={onCancel}>
+        {say("cancel")}
+      </Button>
+    </KeepCode>
   );
 }
 
@@ -47,7 +63,7 @@ function Family({ person }: { person: Person }) {
   );
 }
 
-function accountExtras(person: Person): AccountExtras {
+function accountExtras(person: Person, onRemove: () => Promise<void>): AccountExtras {
   return {
     entries: [
       { path: "family", icon: "people", title: say("family"), content: () => <Family person={person} /> },
@@ -56,7 +72,7 @@ function accountExtras(person: Person): AccountExtras {
     devices: (
       <>
         <ShutOutOthers person={person} />
-        <ThisDevice />
+        <ThisDevice onRemove={onRemove} />
       </>
     ),
     actions: <Button onPress={lock}>{say("lock")}</Button>,
@@ -88,6 +104,9 @@ interface Input {
 export function OpenWallet({ person, frame, newer }: Input) {
   const adding = useCodesForOthers();
   useEarlySummary(person);
+  const [isRemoving, setRemoving] = useState(false);
+  const remove = async () => ((await isCodeCarried(person)) ? setRemoving(true) : removeOpenPerson());
+  if (isRemoving) return frame(<CodeBeforeRemoval person={person} onCancel={() => setRemoving(false)} />);
   const [step, ...rest] = person.steps;
   const next = () => keepSteps(person, rest);
   if (step === "card") return frame(<FirstCard onDone={next} />);
@@ -108,5 +127,5 @@ export function OpenWallet({ person, frame, newer }: Input) {
       {newer && <UpdateNotice newer={newer} />}
     </div>
   );
-  return <PatientPages later={later} news={news} switcher={<Switcher />} account={accountExtras(person)} />;
+  return <PatientPages later={later} news={news} switcher={<Switcher />} account={accountExtras(person, remove)} />;
 }

@@ -5,13 +5,13 @@ import { say } from "../words/wallet.ts";
 import { family, knownName, nameOf, removeOpenPerson, shownPerson } from "./family.ts";
 import { unlockAgain } from "./unlock_again.tsx";
 
-export function RemovePerson() {
+export function RemovePerson({ onConfirmed = removeOpenPerson }: { onConfirmed?: () => Promise<void> }) {
   const [isAsked, setAsked] = useState(false);
   const person = shownPerson();
   const { status } = person;
   const title = knownName(person) || family.people.length > 1 ? say("remove_named", { name: nameOf(person) }) : say("remove_records");
   const remove = async () => {
-    if (person.state !== "open" || (await unlockAgain())) await removeOpenPerson();
+    if (person.state !== "open" || (await unlockAgain())) await onConfirmed();
   };
   return (
     <>
