@@ -29,6 +29,8 @@ async function prepare() {
   await writeAtH2(net.card, 'Knee scan.txt');
   const grants = [await share('h1', 'advice'), await share('h2', 'surgery')];
   await onComputer('exclude', '--record', 'h2:1.1', '--yes');
+  await onComputer('emergency', 'set-details', '--contact', 'Sam, 555 0100');
+  await onComputer('health-link', 'create', '--records', 'h1:1.1', '--label', 'the surgeon');
   const card = net.file('emergency-card', (await onComputer('emergency', 'card', '--new')).code);
   const open = () => net.of(doctor, 'doctor', 'emergency', 'open', '--card', card, '--reason', '1', ...net.withPin);
   await eventually('the card opens', () => onComputer('sync').then(open));
@@ -51,8 +53,9 @@ async function signOutWithInterruptions(first, code) {
   await first.look();
   let tab = await restart(first);
   await tab.press('Yes, it is lost or stolen');
-  await tab.sees(/Sharing with .*Okafor ends/);
+  await tab.sees(/Sharing with .*Okafor.* ends/);
   await tab.sees('Your emergency card stops working');
+  await tab.sees('Your links to a health summary stop working: the surgeon');
   await tab.sees('and sign it out for them too');
   await tab.look();
   await tab.press('Sign them out now');
@@ -89,6 +92,7 @@ async function checkNothingIsLost(code, accessesBefore) {
   assert.deepEqual(withoutNumbers((await laptop('accesses')).accesses), withoutNumbers(accessesBefore));
   assert.match((await laptop('exclusions')).exclusions[0].title, /Knee scan/);
   assert.equal((await laptop('offers')).offers[0].kind, 'renewal');
+  assert.equal((await laptop('emergency', 'details')).contact, 'Sam, 555 0100');
   assert.equal((await laptop('status')).name, 'Ann Lee');
 }
 
@@ -110,6 +114,7 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await tab.to('Home');
   await tab.sees('Your other devices are signed out');
   await tab.sees('Make a new emergency card');
+  await tab.sees('Earlier links to a health summary no longer work');
   await tab.look();
   await tab.press('Got it');
   await tab.seesNoMore('Your other devices are signed out');

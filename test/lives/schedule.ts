@@ -41,6 +41,8 @@ const changes: Record<string, Change> = {
         record.erasure = undefined;
         record.fact.isDoubtful = true;
       }
+      // It may have lost the card's details, which only an open app sends again.
+      for (const person of truth.people) if (person.home === at && person.app !== 'open') person.contact = undefined;
       // A hospital that may have lost what it was told holds new records back until the app tells it again.
       for (const { person, answers } of truth.consents) {
         const answer = answers.get(at as Hospital);

@@ -3,7 +3,8 @@ import { useState } from "preact/hooks";
 import type { CardDetailsOutput } from "../api_types.ts";
 import { formatDate, formatDay, formatList } from "../format.ts";
 import { Details, Form, Notice, OutageNotice, TextField, Tick } from "../parts/index.ts";
-import { say, tell } from "../words/take_out.ts";
+import { say, tell } from "../words/card_details.ts";
+import { say as sayTakeOut } from "../words/take_out.ts";
 import { call, useReport } from "./operations.ts";
 
 // The card never says that there is no allergy, and never drops one in silence for lack of room.
@@ -36,10 +37,11 @@ export function CardDetails({ of: details }: { of: CardDetailsOutput }) {
     <>
       {(details.outdated || omitted) && (
         <Notice tone="warning">
-          {details.outdated && <p>{say("card_outdated")}</p>}
+          {details.outdated && <p>{sayTakeOut("card_outdated")}</p>}
           {omitted && <p>{tell("card_lacks", { names: omitted })}</p>}
         </Notice>
       )}
+      {details.adopted && <Notice>{say("card_adopted")}</Notice>}
       {details.incomplete && <OutageNotice effect="records">{say("card_incomplete")}</OutageNotice>}
       {details.choice !== "off" && details.allergies.length === 0 && !sensitive && <Notice>{say("card_no_allergy")}</Notice>}
       <Details summary={say("card_details")}>

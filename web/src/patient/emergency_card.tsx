@@ -87,7 +87,7 @@ function PaperCard({ code, made }: { code: string; made?: number }) {
   const isForOther = !!useRepresented();
   const { details, isKnown, lines } = useCardDetails();
   const [isOnPicture, setOnPicture] = useState(false);
-  const notePrinted = () => details && details.choice !== "off" && call("emergency-set-details", { printed: true });
+  const notePrinted = () => details && (details.choice !== "off" || details.adopted) && call("emergency-set-details", { printed: true });
   const printCard = async () => {
     print();
     await notePrinted();

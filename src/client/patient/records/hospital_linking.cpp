@@ -2,6 +2,7 @@
 
 #include "client/network/successions.h"
 #include "client/patient/records/access_logs.h"
+#include "client/patient/records/kept_card_details.h"
 #include "client/patient/records/record_pages.h"
 #include "client/patient/session/devices.h"
 #include "client/patient/session/own_entry.h"
@@ -107,6 +108,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   TRY(const Reply reply, agree(wallet, hospital, *meet));
   if (begun.get(pat::visits, hospital)->state() == AgreementState::active) {
     static_cast<void>(fetch_own_entry(wallet, hospital));  // sync() tries again
+    exchange_card_details(wallet, {hospital});
     return Visited{false, keep_backup_current(wallet)};  // the hospital has the newest card
   }
 
@@ -124,6 +126,7 @@ Result<Visited> visit_hospital(Wallet& wallet, const Identity& hospital) {
   pat::note_catalogue_support(active, hospital);
   TRY_VOID(wallet.commit(active));
   announce_paging(wallet, hospital);  // sync() tries again
+  exchange_card_details(wallet, {hospital});
   share_changes(wallet);
   static_cast<void>(fetch_own_entry(wallet, hospital));
   return Visited{true, keep_backup_current(wallet)};

@@ -3,6 +3,7 @@
 #include "client/patient/records/access_logs.h"
 #include "client/patient/records/error_reports.h"
 #include "client/patient/records/hospital_linking.h"
+#include "client/patient/records/kept_card_details.h"
 #include "client/patient/records/opaque_logs.h"
 #include "client/patient/records/record_pages.h"
 #include "core/roles/patient/audit/patient_access_list.h"
@@ -68,6 +69,7 @@ Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Syn
     }
     TRY_VOID(wallet.commit(step));
     if (page.is_all) {
+      repeat_card_details(wallet, hospital);
       TRY_VOID(tell_exclusions(wallet, hospital));
       TRY_VOID(fetch_error_reports(wallet, hospital, synced));
       if (!has_all) return failure("the hospital could not read some of them; the next sync tries again"_t);

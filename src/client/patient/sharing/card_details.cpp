@@ -2,6 +2,7 @@
 #include "core/roles/patient/emergency/card_details.h"
 
 #include "client/patient/consent/judged_records.h"
+#include "client/patient/records/kept_card_details.h"
 #include "client/patient/records/record_pages.h"
 #include "client/patient/sync/patient_sync.h"
 #include "core/base/shown_text.h"
@@ -22,7 +23,8 @@ struct CardDetailsOutput {
   std::vector<std::string> sensitive{};  // only in sensitive records, so only on the card with "all"
   bool incomplete = false;  // some records are not on this device
   bool outdated = false;  // the allergies have changed since the card was printed
-  CADUCEUS_KEYS(CardDetailsOutput, choice, contact, allergies, sensitive, incomplete, outdated);
+  bool adopted = false;  // a hospital had these from earlier keys, and the patient has not saved or printed them since
+  CADUCEUS_KEYS(CardDetailsOutput, choice, contact, allergies, sensitive, incomplete, outdated, adopted);
 };
 
 // Returns the entries of the allergies in force, high risk first. A denial is never printed.
@@ -83,14 +85,14 @@ bool lacks_records_for_card(const roles::WriteSet& step, const clinical::Chart& 
 
 // With `is_printed`, it notes the present allergies in `details`.
 Reported<CardDetailsOutput> report_card_details(Wallet& wallet, pat::CardDetails& details, bool is_offline, bool is_printed) {
-  Reported report(CardDetailsOutput{details.allergies, details.contact.value});
+  Reported report(CardDetailsOutput{details.choices.allergies, one_line(details.choices.contact.value)});
   CardDetailsOutput& output = report.output;
   const clinical::Formatter format(wallet.language());
   const auto say_line = [&](const Failure& label, const std::string& text) {
     report.say(wallet.say(label), text.empty() ? std::string("-") : text);
   };
   if (is_printed) details.printed.reset();
-  if (details.allergies != pat::CardAllergies::off) {
+  if (details.choices.allergies != roles::CardAllergies::off) {
     const std::set<Bytes32> listed = list_card_allergies(wallet, is_offline, report);
     if (is_printed) details.printed.emplace().items.assign(listed.begin(), listed.end());
     if (const auto& printed = details.printed)
@@ -104,10 +106,17 @@ Reported<CardDetailsOutput> report_card_details(Wallet& wallet, pat::CardDetails
   return report;
 }
 
+pat::CardDetails present_card_details(const roles::WriteSet& step) {
+  return step.get(pat::card_details, Byte{0}).value_or(pat::CardDetails{pat::card_choices_of(step).value_or(roles::CardChoices{})});
+}
+
 Result<Reported<CardDetailsOutput>> show_card_details(Wallet& wallet, const ListInput& input) {
   const Freshness freshness = look_first(wallet, input.is_offline);
-  pat::CardDetails details = wallet.step().get(pat::card_details, Byte{0}).value_or(pat::CardDetails{});
+  pat::CardDetails details = present_card_details(wallet.step());
   auto report = report_card_details(wallet, details, input.is_offline, false);
+  report.output.adopted = !wallet.step().has_under(pat::card_details, {}) && !details.choices.prints_nothing();
+  if (report.output.adopted)
+    report.say(wallet.say("Your hospital kept these details from your earlier card. Check them before you print."_t));
   say_freshness(wallet, freshness, report);
   return report;
 }
@@ -126,17 +135,21 @@ struct CardDetailsInput {
 };
 
 Result<Reported<CardDetailsOutput>> set_card_details(Wallet& wallet, const CardDetailsInput& input) {
-  pat::CardDetails details = wallet.step().get(pat::card_details, Byte{0}).value_or(pat::CardDetails{});
-  if (input.allergies == "off") details.allergies = pat::CardAllergies::off;
-  if (input.allergies == "on") details.allergies = pat::CardAllergies::on;
-  if (input.allergies == "all") details.allergies = pat::CardAllergies::with_sensitive;
-  if (input.drops_contact || !input.contact.empty()) details.contact.value = one_line(input.contact);
-  if (details.contact.value.size() > pat::CardDetails::longest_contact)
+  pat::CardDetails details = present_card_details(wallet.step());
+  roles::CardChoices& choices = details.choices;
+  const roles::CardChoices before = choices;
+  if (input.allergies == "off") choices.allergies = roles::CardAllergies::off;
+  if (input.allergies == "on") choices.allergies = roles::CardAllergies::on;
+  if (input.allergies == "all") choices.allergies = roles::CardAllergies::with_sensitive;
+  if (input.drops_contact || !input.contact.empty()) choices.contact.value = one_line(input.contact);
+  if (choices.contact.value.size() > roles::CardChoices::longest_contact)
     return failure("The contact is too long for the card. Shorten it."_t);
   auto report = report_card_details(wallet, details, false, input.is_printed);
   roles::WriteSet step = wallet.step();
   step.put(pat::card_details, Byte{0}, details);
   TRY_VOID(wallet.commit(step));
+  const RecordsClient::Sparing sparing(wallet.hospitals());
+  if (choices != before) exchange_card_details(wallet, pat::visited(wallet.step()));
   return report;
 }
 

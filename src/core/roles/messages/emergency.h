@@ -133,6 +133,27 @@ struct SetBars {
   static auto fields(auto& self, auto visit) { return visit(self.card, self.bars, self.signature); }
 };
 
+enum class CardAllergies : Byte { off, on, with_sensitive };
+constexpr bool is_known(CardAllergies choice) { return choice <= CardAllergies::with_sensitive; }
+
+// What the patient has chosen to print on the emergency card beside its code. The default prints nothing.
+struct CardChoices {
+  static constexpr std::size_t longest_contact = 240;
+
+  CardAllergies allergies = CardAllergies::off;
+  Text<0, longest_contact> contact{};
+
+  [[nodiscard]] bool prints_nothing() const { return allergies == CardAllergies::off && contact.value.empty(); }
+  static auto fields(auto& self, auto visit) { return visit(self.allergies, self.contact); }
+  friend bool operator==(const CardChoices&, const CardChoices&) = default;
+};
+
+// Stores what the caller's emergency card shows beside its code, and returns what the patient's file has. Without choices it only asks.
+struct KeepCardDetails {
+  std::optional<CardChoices> choices{};
+  static auto fields(auto& self, auto visit) { return visit(self.choices); }
+};
+
 // Finds the patients who have chosen to be found by a handle, such as a name and birth date.
 struct LookUp {
   EmergencyRequest request;  // of kind "open", about sought_by() the handle
