@@ -115,6 +115,7 @@ wallet_unit(linked client
     records/hospital_linking session/incoming_mail chart/chart_commands account/device_list chart/error_report_commands
     account/leaving_commands sharing/offer_commands chart/record_list records/opaque_logs records/earlier_keys
     consent/judged_records consent/name_upkeep
+    records/kept_card_details
     consent/consent_upkeep consent/following sharing/granting records/record_readings sharing/shared_list consent/sharing_offers
     audit/staff_activity records/error_reports chart/long_bundle chart/own_documents records/record_pages audit/continuing_access
     account/patient_status records/patient_summary sync/sync_command

@@ -48,6 +48,7 @@ caduceus_library(patient_client
           patient/session/askers.h patient/records/hospital_linking.h patient/session/incoming_mail.h patient/account/patient_visit.h
           patient/records/patient_summary.h patient/sync/patient_sync.h patient/session/unwitnessed_choices.h
           patient/records/record_history.h patient/restore/recovery.h patient/account/replaced_keys.h patient/session/wallet.h
+          patient/records/kept_card_details.h
           patient/session/wallet_backup.h patient/session/wallet_migrations.h patient/emergency/emergency_choices.h
           patient/emergency/emergency_setup.h patient/emergency/index_order.h
           patient/emergency/slot_holders.h patient/emergency/doctor_bars.h patient/emergency/hidden_repeats.h
@@ -73,6 +74,7 @@ caduceus_library(patient_client
           patient/account/leaving_commands.cpp patient/sharing/offer_commands.cpp patient/chart/record_list.cpp
           patient/consent/chosen_summary.cpp patient/chart/export_all.cpp patient/consent/patient_links.cpp
           patient/sharing/card_details.cpp patient/restore/recovered_wallet.cpp patient/restore/recovery.cpp
+          patient/records/kept_card_details.cpp
           patient/account/replaced_keys.cpp patient/session/wallet.cpp patient/session/wallet_backup.cpp
           patient/sharing/patient_exclusions.cpp patient/records/record_history.cpp patient/emergency/emergency_choices.cpp
           patient/emergency/emergency_setup.cpp patient/emergency/index_order.cpp

@@ -72,6 +72,10 @@ export const fixedFaults: Record<string, string> = {
   'The export for a parent omits a confidential read from before new keys.': `join who=child;
     write who=child by=staff-h1 kind=note label=sensitive; firstCard who=child; emergency who=child by=staff-h4; restoreAccess who=child`,
 
+  // What a wallet keeps
+  "The card's details outlast signing out other devices.": 'join; firstCard; cardDetails; signOutOthers from=phone',
+  "The card's details outlast new keys from a front desk.": 'join; firstCard; cardDetails; restoreAccess',
+
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,

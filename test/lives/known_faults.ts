@@ -82,15 +82,6 @@ export const knownFaults: KnownFault[] = [
     example: 'join; upload; firstCard; emergency by=staff-h4; withdrawUpload; restoreAccess',
   },
   {
-    id: 'card-details-lost',
-    what: "New keys drop the emergency card's details.",
-    patterns: {
-      changed: (sighting) => /card's details/.test(sighting.what) && keyChanges(sighting).includes(sighting.steps.at(-1) as Step),
-    },
-    follow: ({ person }) => Object.assign(person ?? {}, { contact: undefined }),
-    example: 'join; firstCard; cardDetails; signOutOthers from=phone',
-  },
-  {
     id: 'lapsed-is-staff',
     what: 'A doctor whose licence has run out, also after a dismissal, can release a held result, and the app stops showing the dismissal.',
     patterns: {

@@ -75,6 +75,7 @@ caduceus_library(hospital_roles
           hospital/audit/audit_index.cpp hospital/audit/doctors_release.cpp hospital/audit/earlier_log.cpp
           hospital/audit/emergency_review.cpp hospital/audit/staff_log.cpp
           hospital/emergency/emergency_writes.cpp hospital/consent/emergency_cover.cpp hospital/consent/stop_keys.cpp
+          hospital/patients/kept_card_details.cpp
           hospital/consent/authorship.cpp hospital/consent/catalogue_chain.cpp hospital/consent/catalogues.cpp
           hospital/consent/circumstances.cpp hospital/consent/coverage.cpp hospital/consent/health_links.cpp
           hospital/consent/hospital_sharing.cpp hospital/consent/protocol_3_readers.cpp hospital/consent/rights.cpp
@@ -149,6 +150,7 @@ caduceus_test(roles
           hospital/emergency/hospital_emergency_test.cpp hospital/patients/hospital_patients_test.cpp hospital/records/hospital_publishing_test.cpp
           excerpt_test.cpp hospital/emergency/own_excerpts_test.cpp hospital/restore/inherited_excerpts_test.cpp
           hospital/consent/emergency_cover_test.cpp hospital/consent/stop_keys_test.cpp
+          hospital/patients/kept_card_details_test.cpp
           hospital/consent/catalogues_test.cpp hospital/consent/coverage_test.cpp hospital/consent/long_file_test.cpp
           hospital/consent/name_tags_test.cpp hospital/consent/older_terms_test.cpp
           hospital/lifecycle/console_requests_test.cpp hospital/mail/notifications_test.cpp hospital/patients/numbers_test.cpp

@@ -173,6 +173,7 @@
   X(FinishComparison,     DoneOrOpeningPart,              any_doctor,                    nothing,               15, vault, 5) \
   X(SetChoices,           Done,                           any_patient | former_representative | retiring_keys, nothing, 15, vault, 6) \
   X(SetBars,              Bars,                           any_patient | retiring_keys,   nothing,               15, consent, 18) \
+  X(KeepCardDetails,      CardChoices,                    linked_patient,                nothing,               15, consent, 29) \
   X(LookUp,               Candidates,                     any_doctor,                    nothing,               15, vault, 7) \
   X(AskExcerptChanges,    ExcerptChanges,                 any_hospital,                  nothing,               15, consent, 14) \
   X(AskExcerpt,           ExcerptReply,                   any_doctor,                    nothing,               15, consent, 15) \

@@ -78,6 +78,7 @@
   X(65, former_places, backed_up)              \
   X(66, home_cards, backed_up)                 \
   X(67, retirement_counts, backed_up)          \
+  X(68, kept_card_choices, backed_up)          \
   X(93, taken_over, backed_up)                 \
   X(94, inherited_records, backed_up)          \
   X(95, inherited_by_patient, backed_up)       \
