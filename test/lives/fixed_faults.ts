@@ -92,6 +92,10 @@ export const fixedFaults: Record<string, string> = {
   'An erasure that waits for approval outlasts a corrected name.': 'join; feed via=put kind=allergy label=none; erase by=clerk; rename',
   'A registered patient is not invited as a new one without a confirmation.': 'join; inviteTwice',
 
+  // What a wallet keeps
+  "The card's details outlast signing out other devices.": 'join; firstCard; cardDetails; signOutOthers from=phone',
+  "The card's details outlast new keys from a front desk.": 'join; firstCard; cardDetails; restoreAccess',
+
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,
