@@ -60,7 +60,7 @@ caduceus_fuzz_targets(2200
 # These multiply points, pair, seal 64 KiB, or verify blocks.
 caduceus_fuzz_targets(300
   access_request aggregate answer backup_request bls_key card confirm emergency_memory emergency_request
-  emergency_requester envelope author_request catalogue_answer catalogue_grant catalogue_request stop_tags consent_question opaque_log hold_news new_keys_question order_request transfer_question endpoints_question retirement_notices
+  emergency_requester envelope author_request catalogue_answer catalogue_grant catalogue_request stop_tags consent_question opaque_log hold_news erased_records new_keys_question order_request transfer_question endpoints_question retirement_notices
   g1 g2 genesis grant grant_content grant_memory grant_request grant_requester held_record hello helper hospital_visit
   identity_keys individual_signature initiator issued_keys keyslot keystore letter log_entry master_secrets med_body
   front_desk_request link_question link_statuses

@@ -44,6 +44,7 @@ caduceus_library(hospital_roles
           hospital/audit/audit_index.h hospital/audit/doctors_release.h hospital/audit/earlier_log.h hospital/audit/emergency_review.h
           hospital/audit/staff_log.h
           hospital/emergency/emergency_writes.h hospital/consent/emergency_cover.h hospital/consent/file_cover.h hospital/consent/stop_keys.h
+          hospital/consent/erased_stops.h
           hospital/consent/authorship.h hospital/consent/catalogue_chain.h hospital/consent/catalogues.h hospital/consent/circumstances.h
           hospital/consent/coverage.h hospital/consent/health_links.h hospital/consent/hospital_sharing.h
           hospital/consent/protocol_3_readers.h hospital/consent/rights.h hospital/consent/stamp_cache.h hospital/consent/team_grants.h
@@ -75,6 +76,7 @@ caduceus_library(hospital_roles
           hospital/audit/audit_index.cpp hospital/audit/doctors_release.cpp hospital/audit/earlier_log.cpp
           hospital/audit/emergency_review.cpp hospital/audit/staff_log.cpp
           hospital/emergency/emergency_writes.cpp hospital/consent/emergency_cover.cpp hospital/consent/stop_keys.cpp
+          hospital/consent/erased_stops.cpp
           hospital/consent/authorship.cpp hospital/consent/catalogue_chain.cpp hospital/consent/catalogues.cpp
           hospital/consent/circumstances.cpp hospital/consent/coverage.cpp hospital/consent/health_links.cpp
           hospital/consent/hospital_sharing.cpp hospital/consent/protocol_3_readers.cpp hospital/consent/rights.cpp
@@ -117,6 +119,7 @@ caduceus_library(patient_roles
           patient/audit/patient_access_list.h patient/audit/patient_accesses.h patient/consent/patient_grants.h
           patient/emergency/patient_index.h patient/emergency/index_conflicts.h patient/emergency/retired_vaults.h
           patient/patient_devices.h patient/replication.h patient/shared_tables.h patient/audit/author_reads.h
+          patient/records/listed_erasures.h
           patient/records/late_records.h patient/consent/consents.h patient/audit/grant_audit.h patient/consent/shared_records.h
           patient/consent/sharing_choices.h patient/records/patient_error_reports.h patient/records/document_copies.h
           patient/records/export_parts.h patient/records/photo_metadata.h patient/records/lost_records.h patient/records/record_queue.h
@@ -130,6 +133,7 @@ caduceus_library(patient_roles
           patient/audit/patient_news.cpp patient/audit/emergency_scan.cpp patient/audit/patient_access_list.cpp
           patient/audit/patient_accesses.cpp patient/consent/patient_grants.cpp patient/emergency/index_conflicts.cpp
           patient/emergency/retired_vaults.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
+          patient/records/listed_erasures.cpp
           patient/audit/author_reads.cpp patient/records/late_records.cpp patient/consent/consents.cpp patient/audit/grant_audit.cpp
           patient/consent/shared_records.cpp patient/consent/sharing_choices.cpp patient/records/patient_error_reports.cpp
           patient/records/document_copies.cpp patient/records/export_parts.cpp patient/records/photo_metadata.cpp
@@ -149,6 +153,7 @@ caduceus_test(roles
           hospital/emergency/hospital_emergency_test.cpp hospital/patients/hospital_patients_test.cpp hospital/records/hospital_publishing_test.cpp
           excerpt_test.cpp hospital/emergency/own_excerpts_test.cpp hospital/restore/inherited_excerpts_test.cpp
           hospital/consent/emergency_cover_test.cpp hospital/consent/stop_keys_test.cpp
+          hospital/consent/erased_stops_test.cpp patient/records/listed_erasures_test.cpp
           hospital/consent/catalogues_test.cpp hospital/consent/coverage_test.cpp hospital/consent/long_file_test.cpp
           hospital/consent/name_tags_test.cpp hospital/consent/older_terms_test.cpp
           hospital/lifecycle/console_requests_test.cpp hospital/mail/notifications_test.cpp hospital/patients/numbers_test.cpp

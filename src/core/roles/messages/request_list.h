@@ -57,6 +57,7 @@
   X(AskHistory,           History,                        linked_patient,                nothing,               15, none, 40) \
   X(AskOwnOrder,          OwnOrder,                       linked_patient,                nothing,               15, consent, 7) \
   X(AskOwnPage,           RawBytes,                       linked_patient,                nothing,               15, consent, 8) \
+  X(AskErased,            ErasedRecords,                  linked_patient,                nothing,               15, consent, 30) \
   X(AskReading,           SealedReading,                  linked_patient,                nothing,               15, consent, 6) \
   X(AskHolds,             ListedHolds,                    own_doctor,                    nothing,               15, consent, 11) \
   X(AskLinked,            bool,                           own_doctor,                    nothing,               15, consent, 44) \

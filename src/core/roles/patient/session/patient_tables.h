@@ -66,6 +66,7 @@
   X(196, disclosed_entries, backed_up, per_device)                                            \
   X(197, opaque_cursors, backed_up, per_device)                                               \
   X(198, hold_news, backed_up, per_device)                                                    \
+  X(145, listed_erasures, backed_up, per_device)                                              \
   X(166, earlier_logs, backed_up, per_device)                                                 \
   X(167, earlier_log_entries, backed_up, per_device)                                          \
   X(73, found_emergencies, backed_up, per_device)                                             \
