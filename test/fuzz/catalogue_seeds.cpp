@@ -56,6 +56,10 @@ void add_catalogues(const Corpus& corpus) {
   roles::HoldNews news;
   news.released.items.emplace_back(RecordPlace{1, 2}, World::now);
   corpus.add_value("hold_news", news, "valid_released");
+  roles::ErasedRecords erased;
+  erased.items.push_back({RecordPlace{1, 2}, {3}, World::now});
+  erased.items.back().ends.items.push_back({"systemic|warfarin"});
+  corpus.add_value("erased_records", erased, "valid_stop");
 
   std::vector<roles::CatalogueQuery> queries;
   const auto show = [&](const roles::ShownRight& right) { queries.push_back({roles::right_id(right, doctor.identity), {}, right}); };

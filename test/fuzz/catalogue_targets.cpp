@@ -64,6 +64,7 @@ FUZZ_DECODER(new_keys_question, roles::NewKeysQuestion) {}
 FUZZ_DECODER(order_request, roles::OrderRequest) {}
 FUZZ_DECODER(opaque_log, roles::OpaqueLog) {}
 FUZZ_DECODER(hold_news, roles::HoldNews) {}
+FUZZ_DECODER(erased_records, roles::ErasedRecords) {}
 FUZZ_DECODER(transfer_question, roles::TransferQuestion) {}
 FUZZ_DECODER(retirement_notices, roles::RetirementNotices) {}
 

@@ -209,6 +209,15 @@ void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts) {
   for (const RecordFacts::Names& keys : facts.allergies.items) names.insert(keys.items.begin(), keys.items.end());
 }
 
+RecordFacts::Names ended_by(const RecordFacts& facts) {
+  RecordFacts::Names all = facts.ends;
+  for (const RecordFacts::Ingredient& one : facts.ingredients.items) {
+    if (!one.is_given) all.items.insert(all.items.end(), one.keys.items.begin(), one.keys.items.end());
+  }
+  sort_uniquely(all.items);
+  return all;
+}
+
 RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::Name>& still_named) {
   const auto remaining = [&](RecordFacts::Names names) {
     std::erase_if(names.items, [&](const RecordFacts::Name& name) { return !still_named.contains(name); });
@@ -218,6 +227,7 @@ RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::
   left.is_labelled = facts.is_labelled;
   left.updates = facts.updates;
   left.endings = facts.endings;
+  left.ends = ended_by(facts);
   left.diagnoses = remaining(facts.diagnoses);
   left.indications = remaining(facts.indications);
   left.mentions = remaining(facts.mentions);

@@ -55,7 +55,7 @@ struct RecordFacts {
   List<Ingredient, UINT32_MAX> ingredients{};
   Names mentions{};      // of the diagnoses, indications and other medicines (by their keys) of its own batch or an earlier one
   Names new_mentions{};  // those, and the short ones, that the records of `version_of` lack
-  Names ends{};          // the codes of its ending_tags and identity_tags
+  Names ends{};          // the codes of its ending_tags and identity_tags; after an erasure, all of ended_by()
   List<std::uint64_t, UINT32_MAX> version_of{};  // what it replaces; or what it updates by tags, if it holds nothing else
   List<RecordUpdate, UINT32_MAX> updates{};      // between it and earlier records, in either direction
   Keys offers{}, seeks{};
@@ -75,8 +75,10 @@ struct RecordFacts {
 
 // Adds the problems, ingredients and allergens that a record names.
 void add_names(std::set<RecordFacts::Name>& names, const RecordFacts& facts);
-// Returns what keeps other records held back once this one is erased: its label, its links, and those of its problems,
-// ingredients and allergens that are `still_named` by other records.
+// Returns the codes by which a record's stops name entries, and the keys of the ingredients that it stops, pauses or cancels.
+[[nodiscard]] RecordFacts::Names ended_by(const RecordFacts& facts);
+// Returns what keeps other records held back or marked once this one is erased: its label, its links, what it has ended, and those of its
+// problems, ingredients and allergens that are `still_named` by other records.
 [[nodiscard]] RecordFacts after_erasure(const RecordFacts& facts, const std::set<RecordFacts::Name>& still_named);
 
 // Returns the facts of each of a chart's sources, which they name by its index. Their mentions are of all the chart's names. A chart does

@@ -236,6 +236,31 @@ struct AskOwnPage {
   static auto fields(auto& self, auto visit) { return visit(self.records, self.nonce); }
 };
 
+struct ErasedRecord {
+  static constexpr std::size_t longest_code = 256, most_codes = 1U << 18U;
+
+  RecordPlace place{};
+  TransactionHash htxm{};
+  Time written{};
+  bool is_hidden = false;  // Its erasure can still be undone.
+  bool is_upload = false;  // The patient added it.
+  // Each code names what the record updated: a record by its id, an entry by its handle or identity, or a medicine by an ingredient's key.
+  List<Text<0, longest_code>, most_codes> ends{};
+
+  static auto fields(auto& self, auto visit) {
+    return visit(self.place, self.htxm, self.written, self.is_hidden, self.is_upload, self.ends);
+  }
+  friend bool operator==(const ErasedRecord&, const ErasedRecord&) = default;
+};
+
+// Lists the caller's records that are erased or hidden for erasure, the newest first, with what each of them updated.
+struct AskErased {
+  static constexpr std::size_t most = 16'384, most_code_bytes = 1U << 20U;
+
+  static auto fields(auto& /*self*/, auto visit) { return visit(); }
+};
+using ErasedRecords = List<ErasedRecord, AskErased::most>;
+
 struct SealedReading {
   static constexpr std::size_t most_text = (4U << 20U) - 1024;
   static constexpr std::string_view associated = "current reading";

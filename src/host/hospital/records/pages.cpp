@@ -1,5 +1,6 @@
 #include "host/hospital/records/pages.h"
 
+#include "core/roles/hospital/consent/erased_stops.h"
 #include "core/roles/hospital/lifecycle/standings.h"
 #include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/records/feeds.h"
@@ -107,6 +108,20 @@ Checked<void> RecordPages::on(const RecordCall& call, const roles::AskOwnPage& a
     const SecretBytes page = encode_secret(read_own_page(context_, *records));
     return roles::response_with(roles::RawBytes{seal(key, as_bytes(roles::OwnPage::associated), page.expose(), random)});
   });
+  return {};
+}
+
+Checked<void> RecordPages::on(const RecordCall& call, const roles::AskErased& /*ask*/) {
+  const auto read_file = [this, call] { return roles::PatientFile(context_.step(), context_.self(), call.caller); };
+  const auto give = [this, call](const roles::PatientFile& file) {
+    roles::WriteSet step = context_.step();
+    context_.commit(call, step, roles::response_with(roles::list_erased_records(file)));
+  };
+  if (const roles::PatientFile file = read_file(); !roles::erased_stops_await_analysis(file)) {
+    give(file);
+  } else {
+    analyses_.run(call.caller, RecordAnalyses::patience, [give, read_file](bool /*is_analysed*/) { give(read_file()); });
+  }
   return {};
 }
 

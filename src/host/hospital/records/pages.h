@@ -13,6 +13,7 @@ class RecordPages {
 
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::AskOwnOrder& ask);
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::AskOwnPage& ask);
+  [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::AskErased& ask);
   [[nodiscard]] Checked<void> on(const RecordCall& call, const roles::AskReading& ask);
 
  private:

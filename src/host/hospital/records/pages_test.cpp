@@ -55,6 +55,17 @@ TEST_F(OwnPagesTest, APageHasRecordsAndReceiptsAndSkipsUnknownNumbers) {
   EXPECT_EQ(refusal(doctor().identity(), first), name_of(Reject::caller_other));
 }
 
+TEST_F(OwnPagesTest, ListsTheErasedRecords) {
+  visit();
+  const auto kept = keep({text(1), text(2)});
+  EXPECT_TRUE(answer_to(patient(), roles::AskErased{}).items.empty());
+  erase(kept[1]);
+  const roles::ErasedRecords listed = answer_to(patient(), roles::AskErased{});
+  ASSERT_EQ(listed.items.size(), 1U);
+  EXPECT_EQ(listed.items[0].htxm, kept[1]);
+  EXPECT_EQ(listed.items[0].place, (RecordPlace{1, 2}));
+}
+
 TEST_F(OwnPagesTest, APageEndsWhenItIsFull) {
   visit();
   keep({std::string(600'000, 'a')});

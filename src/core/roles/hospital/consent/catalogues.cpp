@@ -166,7 +166,8 @@ Checked<CatalogueHead> update_catalogue(WriteSet& step, const Identity& hospital
   // An emergency does not wait for the tags alone. They follow with the analysis that the excerpt needs.
   const bool awaits_analysis = cover.awaits_analysis || (!is_emergency && stop_tags_await_analysis(step, file, cover));
   if (awaits_analysis && !is_caught_up) return reject(Reject::hospital_busy);
-  CatalogueHead head{version, before.cursor, {cover.outdated_tags}};
+  CatalogueHead head{version, before.cursor};
+  head.outdated_tags.items.assign(cover.outdated_tags.begin(), cover.outdated_tags.end());
   head.stop_tags.value = stop_tags_of(step, file, cover);
   const bool is_excluded = is_emergency && has_choice(step, right.patient, subject_of(hospital));
   if (!is_excluded) head.note = shown_standing(step, version.first).note;

@@ -5,6 +5,7 @@
 #include "core/roles/hospital/consent/authorship.h"
 #include "core/roles/hospital/consent/circumstances.h"
 #include "core/roles/hospital/consent/emergency_cover.h"
+#include "core/roles/hospital/consent/erased_stops.h"
 #include "core/roles/hospital/consent/rights.h"
 #include "core/roles/hospital/consent/stop_keys.h"
 #include "core/roles/hospital/records/hidden_names.h"
@@ -39,7 +40,12 @@ class GrantJudge {
     found_.has_marks = open_.terms.follows() || open_.terms.is_version_2();
     if (found_.has_marks) mark_outdated();
     found_.records.reserve(cases_.size());
-    for (Case& one : cases_) found_.records.push_back(std::move(one.cover));
+    for (Case& one : cases_) {
+      one.cover.may_be_guess = one.is_by_reader && !one.cover.is_in;
+      found_.records.push_back(std::move(one.cover));
+    }
+    mark_erased_stops(file_, policy_, found_);
+    add_filler_tags();
     return std::move(found_);
   }
 
@@ -283,7 +289,7 @@ class GrantJudge {
   }
 
   [[nodiscard]] static bool is_missed(const Case* one) {
-    return one != nullptr && (!one->cover.is_in || one->record->is_hidden || one->record->damage) && !one->record->is_erased &&
+    return one != nullptr && (!one->cover.is_in || one->record->damage) && !one->record->is_erased &&
            one->record->state == RecordState::current;
   }
 
@@ -299,8 +305,6 @@ class GrantJudge {
   [[nodiscard]] bool marks_entries(const Case* update) const { return is_missed(update) && !update->is_own && may_mark(*update); }
 
   void mark_outdated() {
-    constexpr std::size_t tag_block = 16;
-    std::set<std::uint16_t> tags;
     for (Case& one : cases_) {
       if (one.cover.is_in) one.cover.outdated.merge(file_.outdated_entries(*one.record));
       one.cover.may_tag_stops = is_missed(&one) && !one.is_by_reader && may_tag(one) && (one.is_taken_back || !is_old(one));
@@ -309,11 +313,15 @@ class GrantJudge {
         if (record != nullptr && record->cover.is_in && marks_entries(numbered(update.by))) record->cover.outdated.insert(update.position);
       }
       if (one.facts->ends.items.empty() || !is_missed(&one) || !may_tag(one)) continue;
-      for (const auto& code : one.facts->ends.items) tags.insert(outdated_tag(policy_, code.value));
+      for (const auto& code : one.facts->ends.items) found_.outdated_tags.insert(outdated_tag(policy_, code.value));
     }
+  }
+
+  void add_filler_tags() {
+    constexpr std::size_t tag_block = 16;
+    std::set<std::uint16_t>& tags = found_.outdated_tags;
     for (std::uint32_t n = 0; (tags.empty() && open_.terms.follows()) || tags.size() % tag_block != 0; ++n)
       tags.insert(outdated_tag(mac(open_.fillers, {encode(n)}), {}));
-    found_.outdated_tags.assign(tags.begin(), tags.end());
   }
 
   const WriteSet& step_;
@@ -363,6 +371,7 @@ FileCover cover_file(const WriteSet& step, const PatientFile& file, const KnownR
     cover.records.reserve(file.records().size());
     for (const FileRecord& record : file.records()) cover.records.push_back({covers_record(right, file, record)});
     if (std::holds_alternative<KnownAuthor>(right.basis)) cover.ranked_updates = RankedUpdates::stated;
+    mark_erased_stops(file, grant != nullptr ? policy_hash(grant->policy) : Bytes32{}, cover);
   }
   for (std::size_t i = 0; i < cover.records.size(); ++i) {
     const FileRecord& record = file.records()[i];

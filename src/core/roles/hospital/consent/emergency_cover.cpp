@@ -5,6 +5,7 @@
 
 #include "core/clinical/select/disclosure.h"
 #include "core/roles/emergency/exclusion.h"
+#include "core/roles/hospital/consent/erased_stops.h"
 #include "core/roles/hospital/consent/stop_keys.h"
 #include "core/roles/hospital/records/hidden_names.h"
 #include "core/roles/records/record_origin.h"
@@ -152,9 +153,11 @@ FileCover emergency_cover(const WriteSet& step, const PatientFile& file, const s
                              .outdated = file.outdated_entries(record),
                              .may_be_guess = reader && author.role == reader->role && author.name == reader->name});
   }
-  if (!may_have_repeats(step, file)) return cover;
-  EmergencyRepeats(step, file, cover).leave_out();
-  mark_hidden_updates(file, cover);
+  if (may_have_repeats(step, file)) {
+    EmergencyRepeats(step, file, cover).leave_out();
+    mark_hidden_updates(file, cover);
+  }
+  if (cover.has_marks) mark_erased_stops(file, {}, cover);
   return cover;
 }
 

@@ -13,13 +13,13 @@ struct RecordCover {
   std::optional<HeldBackReason> held_back{};
   std::set<std::uint32_t> outdated{};  // as CatalogueItem::outdated
   bool may_tag_stops = false;  // The reader lacks this record, and may be told by stop tags which medicines it ends.
-  bool may_be_guess = false;  // The reader gets this record but wrote it, so its medicines get no stop tags.
+  bool may_be_guess = false;  // The reader wrote this record, so its medicines get no stop tags.
 };
 
 struct FileCover {
   std::vector<RecordCover> records{};  // beside PatientFile::records()
-  std::vector<std::uint16_t> outdated_tags{};
-  bool awaits_analysis = false;  // Some record is out only until a FileAnalysis has found its facts.
+  std::set<std::uint16_t> outdated_tags{};
+  bool awaits_analysis = false;  // Some record is out, or lacks a mark, only until a FileAnalysis has found the facts.
   RankedUpdates ranked_updates = RankedUpdates::all;
   bool has_marks = false;  // The reader is told which entries may be outdated, also by stop tags.
 };

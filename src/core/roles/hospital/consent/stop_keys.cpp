@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/clinical/select/ingredients.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 
@@ -17,9 +18,8 @@ class StopTagger {
   explicit StopTagger(SecretKey key) : key_(std::move(key)) {}
 
   void add_stops(const clinical::RecordFacts& facts) {
-    for (const auto& ingredient : facts.ingredients.items) {
-      if (ingredient.is_given) continue;
-      for (const auto& name : ingredient.keys.items) stopped_.insert(tag_of(name));
+    for (const auto& name : clinical::ended_by(facts).items) {
+      if (clinical::is_ingredient_key(name.value)) stopped_.insert(tag_of(name));
     }
   }
 
@@ -60,13 +60,13 @@ class StopTagger {
   }
 
   SecretKey key_;
-  std::map<std::string_view, StopTag> tags_;  // by names that the file owns
+  std::map<std::string, StopTag> tags_;
   std::set<TaggedMedicine> medicines_;
   std::set<StopTag> stopped_;
 };
 
 bool gives_stop_tags(const FileRecord& record, const RecordCover& cover) {
-  return (cover.may_tag_stops || (cover.is_in && !cover.may_be_guess)) && !record.is_erased && record.state == RecordState::current;
+  return (cover.may_tag_stops || (cover.is_in && !cover.may_be_guess && !record.is_erased)) && record.state == RecordState::current;
 }
 
 }  // namespace

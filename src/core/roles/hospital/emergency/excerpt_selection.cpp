@@ -37,6 +37,7 @@ class ExcerptSelector {
     draft_.excerpt.page.unreadable =
         static_cast<std::uint32_t>(std::ranges::count(cover_.records, HeldBackReason::unreadable, &RecordCover::held_back));
     draft_.is_unjudged = cover_.awaits_analysis;
+    draft_.excerpt.page.outdated_tags.items.assign(cover_.outdated_tags.begin(), cover_.outdated_tags.end());
     draft_.excerpt.page.stop_tags = stop_tags_of(step, file_, cover_);
     if (auto& tags = draft_.excerpt.page.stop_tags) medicines_ = std::exchange(tags->medicines.items, {});
     room_ -= encode_secret(draft_.excerpt).size();

@@ -87,7 +87,7 @@ void add_outdated_by(const WriteSet& step, const HeldRecord& held, std::set<std:
   if (const auto before = version_before(held); before && !is_held(step, *before)) {
     if (const auto record = step.get(held_records, *before)) all.emplace(record->place, HoldNews::whole_record);
   }
-  if (held.is_erased || hold_of(step, hash_of(held.terms)).is_replaced) return;
+  if (hold_of(step, hash_of(held.terms)).is_replaced) return;
   const auto facts_at = [&](const RecordPlace& place) {
     return step.get(record_facts, {held.patient, place}).value_or(clinical::RecordFacts{});
   };

@@ -24,14 +24,24 @@ bool is_older(const Blob<0, 65'536>& proof, Time asked) {
 }
 
 // Cuts the facts of the patient's erased records down to clinical::after_erasure().
-void reduce_erased_facts(WriteSet& step, const Identity& patient) {
-  std::map<RecordPlace, clinical::RecordFacts> all;
-  step.for_each_under(record_facts, encode(patient),
-                      [&](const auto& key, clinical::RecordFacts facts) { all.emplace(key.second, std::move(facts)); });
+void reduce_erased_facts(WriteSet& step, const Identity& hospital, const Identity& patient) {
+  const PatientFile file(step, hospital, patient, PatientFile::Facts::skipped);
   std::set<clinical::RecordFacts::Name> still_named;
-  std::vector<RecordPlace> erased;
-  for (const auto& [place, facts] : all) record_at(step, patient, place) ? add_names(still_named, facts) : erased.push_back(place);
-  for (const RecordPlace& place : erased) step.put(record_facts, {patient, place}, after_erasure(all.at(place), still_named));
+  std::vector<std::pair<const FileRecord*, clinical::RecordFacts>> erased;
+  for (const FileRecord& record : file.records()) {
+    auto facts = step.get(record_facts, {patient, record.place});
+    if (!facts) continue;
+    if (record.is_erased) {
+      erased.emplace_back(&record, *std::move(facts));
+    } else {
+      add_names(still_named, *facts);
+    }
+  }
+  for (const auto& [record, facts] : erased) {
+    clinical::RecordFacts left = after_erasure(facts, still_named);
+    if (!record->may_be_erased_stop()) left.ends = {};
+    step.put(record_facts, {patient, record->place}, left);
+  }
 }
 
 }  // namespace
@@ -95,7 +105,7 @@ void record_erasure(WriteSet& step, const ErasureReceipt& receipt) {
     release_record(step, step.get(held_records, receipt.htxm).value());
     hold_record(step, receipt.htxm, *record);
     if (facts) step.put(record_facts, {record->patient, record->place}, *facts);
-    reduce_erased_facts(step, record->patient);
+    reduce_erased_facts(step, record->terms.hospital, record->patient);
   }
   // A digest that an exclusion names says no more than that does, and keeps the record's corrections hidden.
   const auto digest = step.get(record_digests, receipt.htxm);

@@ -17,7 +17,7 @@
 
 namespace caduceus::roles {
 
-// A row goes when its record gets another number.
+// A row goes when its record gets another number. A move keeps that of an erased record (consent/erased_stops.h).
 inline constexpr Table<std::pair<Identity, RecordPlace>, clinical::RecordFacts> record_facts{hospital_table::record_facts};
 // Returns the number by which facts name a record.
 [[nodiscard]] constexpr std::uint64_t fact_number(const RecordPlace& place) { return std::uint64_t{place.batch} << 32U | place.index; }
@@ -59,6 +59,12 @@ struct FileRecord {
   bool is_moved = false;  // as RecordCircumstances::is_moved
   std::optional<RecordDamage> damage{};
   RecordHold hold{};
+
+  // Says whether the record would still hold, but nobody gets it because of an erasure. An erased upload does not count, since its patient
+  // may have withdrawn it.
+  [[nodiscard]] bool may_be_erased_stop() const {
+    return state == RecordState::current && (is_hidden || (is_erased && origin_of(terms.doctor) != RecordOrigin::patient));
+  }
 
   static auto fields(auto& self, auto visit) {
     return visit(self.place, self.htxm, self.terms, self.body, self.title, self.medium, self.size, self.is_erased, self.is_hidden,

@@ -85,10 +85,10 @@ bool prune_excerpt(const WriteSet& step, const Identity& self, const Identity& p
     if (!is_left_out && left == item) continue;
     removed.insert(hash_of(*item.terms));
     removed_places.insert(item.place);
-    // An erased or withdrawn record updates nothing. A hidden one may come back, and a correction is not in this excerpt.
-    if (!has_bytes_in_excerpt(item) || left.state == ItemState::erased || left.state == ItemState::withdrawn) continue;
+    // A withdrawn record updates nothing. A hidden one may come back, and a correction is not in this excerpt.
+    if (!has_bytes_in_excerpt(item) || left.state == ItemState::withdrawn) continue;
     missing.insert(item.place);
-    if (!is_left_out) ++excerpt.left_out;
+    if (!is_left_out && left.state != ItemState::erased) ++excerpt.left_out;
     if (is_left_out && cover.records[*i].held_back) ++excerpt.page.unreadable;
   }
   excerpt.page.items.items = std::move(items);

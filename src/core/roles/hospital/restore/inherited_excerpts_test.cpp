@@ -35,6 +35,12 @@ TEST_F(InheritedExcerptsTest, AHiddenStopMarksItsMedicine) {
   EXPECT_TRUE(excerpt.updates.items.empty());
 }
 
+TEST_F(InheritedExcerptsTest, AnErasedStopMarksItsMedicineAndIsNotCounted) {
+  erase(stop);
+  EXPECT_EQ(marked(), std::vector{warfarin});
+  EXPECT_EQ(excerpt.left_out, 0U);
+}
+
 TEST_F(InheritedExcerptsTest, ACorrectedStopMarksItsMedicine) {
   correct(stop, taking("Warfarin", "on-hold", tag("updates", warfarin)));
   EXPECT_EQ(marked(), std::vector{warfarin});
