@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/roles/hospital/consent/erased_stops.h"
 #include "core/roles/hospital/consent/health_links.h"
 #include "core/roles/hospital/consent/hospital_sharing.h"
 #include "core/roles/hospital/consent/rights.h"
@@ -316,6 +317,7 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
   step.put(visits, patient, visit);
   queue_excerpt(step, patient);
   bind_reserved_numbers(step, patient, now);
+  const ErasedFacts erased(step, records);
   std::uint32_t batch = next_batch(step, patient);
   for (std::size_t begin = 0; begin < records.size(); begin += most_records_in_batch, ++batch) {
     const auto n = static_cast<std::uint32_t>(std::min<std::size_t>(records.size() - begin, most_records_in_batch));
@@ -323,6 +325,7 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
     step.put(batches_of_patients, patient, batch);
     step.put(moved_batches, {patient, batch}, Byte{1});
   }
+  erased.keep(step);
   for (const TransactionHash& htxm : records) move_hold(step, htxm, patient, is_desks_order, now);
   if (records.empty()) return {};
   if (!before.empty()) redirect_notices(step, before, patient);
