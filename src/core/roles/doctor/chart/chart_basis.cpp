@@ -67,6 +67,7 @@ class BasisBuilder {
       if (is_newest_emergency && right.has_ended && now_ < right.until) basis_.lacks_gone = true;
     }
     add_stopped_entries();
+    add_outdated_tags();
     add_ended_consents();
     add_register_notes();
     add_lost_periods();
@@ -237,6 +238,16 @@ class BasisBuilder {
     basis_.stopped = stopped_entries(view_, in_force);
   }
 
+  void add_outdated_tags() {
+    for (const auto& [key, right] : rights_) {
+      const std::vector<std::uint16_t>& stated = right.listing.outdated_tags.items;
+      if (stated.empty() || right_in_force(key.first, key.second) == nullptr) continue;
+      std::vector<std::uint16_t>& tags = basis_.outdated_tags[right.kind == RightKind::grant ? right.subject : Bytes32{}];
+      tags.insert(tags.end(), stated.begin(), stated.end());
+      std::ranges::sort(tags);
+    }
+  }
+
   // The end of a hospital's last consent is a gap even if no record has left, since later ones no longer come.
   void add_ended_consents() {
     std::map<Identity, Time> ends;
@@ -379,7 +390,6 @@ class BasisBuilder {
     hospital.successor = right.successor;
     hospital.unreadable = std::max(hospital.unreadable, listing.unreadable);
     if (right.grant.topics != 0 && listing.as_of + oldest_followed < now_) hospital.is_behind = true;
-    if (!listing.outdated_tags.items.empty()) basis_.outdated_tags[right.subject] = listing.outdated_tags.items;
     // A wallet backdates a policy by the request window, to allow for slow clocks.
     const OldestGrant grant{right.from + request_window, newest_chosen_[right.key.id]};
     hospital.granted = std::max(hospital.granted, grant.given);

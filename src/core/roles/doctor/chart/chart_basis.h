@@ -75,7 +75,7 @@ struct ChartBasis {
   bool lacks_team_grant = false;  // the care team has a grant that this agent has not got
   std::optional<Time> restored{};  // set while the hospital has not listed what the doctor wrote after their backup
   std::optional<TransactionHash> emergency{};  // the newest
-  std::map<Bytes32, std::vector<std::uint16_t>> outdated_tags{};  // by H(policy)
+  std::map<Bytes32, std::vector<std::uint16_t>> outdated_tags{};  // by H(policy), and those of all other rights under zeros
   std::uint64_t version = 0;  // of its last news
   std::map<Identity, RegisterNote> notes{};  // the newest of each hospital that has one
   std::set<Identity> suspended{};  // the hospitals that serve no grant, since a death is recorded or the patient is leaving

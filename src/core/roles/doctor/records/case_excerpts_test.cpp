@@ -237,6 +237,18 @@ TEST_F(SilentHospital, an_excerpt_brings_its_stop_tags_and_its_gap) {
   EXPECT_TRUE(basis().stopped.empty()) << "the hospital's own answer replaces them";
 }
 
+TEST_F(SilentHospital, an_emergency_has_the_tags_of_an_erased_stop) {
+  using Tags = std::map<Bytes32, std::vector<std::uint16_t>>;
+  Excerpt excerpt = excerpt_with({2});
+  excerpt.page.outdated_tags.items = {3, 7};
+  take({reply(5, excerpt)});
+  EXPECT_EQ(basis().outdated_tags, (Tags{{Bytes32{}, {3, 7}}}));
+  CataloguePage page{.cursor = {++changes}};
+  page.outdated_tags.items = {7};
+  static_cast<void>(take_result(writes, key, next_query(right()), std::move(page), later));
+  EXPECT_EQ(basis().outdated_tags, (Tags{{Bytes32{}, {7}}})) << "the hospital's own answer replaces them";
+}
+
 TEST_F(SilentHospital, a_record_that_is_not_as_signed_counts_as_left_out) {
   Excerpt excerpt = excerpt_with({2, 3});
   excerpt.records.items[0].emr.value.push_back(0);

@@ -328,6 +328,11 @@ void take_excerpt_notes(WriteSet& step, Right& right, const CataloguePage& page,
   take_registered_name(step, right.key.patient, page);
   take_register_note(step, right, page.note, false, as_of);
   if (page.stop_tags) take_stop_tags(step, right.key, *page.stop_tags, EarlierTags::kept);
+  std::vector<std::uint16_t>& known = right.listing.outdated_tags.items;
+  std::set<std::uint16_t> tags(known.begin(), known.end());
+  tags.insert(page.outdated_tags.items.begin(), page.outdated_tags.items.end());
+  if (tags.size() != known.size()) count_change(step, right.key.patient);
+  known.assign(tags.begin(), tags.end());
 }
 
 void note_failure(WriteSet& step, const RightKey& key, std::optional<Refusal> refusal) {
