@@ -7,7 +7,7 @@ const entryPoints =
   /^\d+:caduceus::(clinical::(entries_of|record_entries|search_terms|rtf_text|chart_of|view_of|propose|record_heading|word_sources|sentence_of|letter_mentions_allergy|ChartPresenter::(shown|ChartPresenter|before_prescribing))|[^:]*::(add_own_document|pick_export_files)|fhir::([^:]*::Document::finish|ResourceCopies::renamed))\\28/;
 // These only read what the entry points have made. They are named one by one, since a small function may have been merged with any other.
 const readingCharts =
-  /^\d+:caduceus::(clinical::(visit_rows|rank_sources|effects_of_leaving_out)|effects_of_hiding|repeated_names|JudgedRecords::JudgedRecords|note_outdated_entries|say_results|say_chart|chart_summary|record_report)\\28/;
+  /^\d+:caduceus::(clinical::(visit_rows|rank_sources|effects_of_leaving_out)|effects_of_hiding|repeated_names|JudgedRecords::JudgedRecords|note_outdated_entries|\\28anonymous[^:]*::find_erased_stops|say_results|say_chart|chart_summary|record_report)\\28/;
 const takingOut =
   /^\d+:caduceus::(\\28anonymous[^:]*::)?(chosen_summary|summary_ips|summary_content|warn_of_sensitive_records|export_all|(create|revoke)_health_link|say_health_links|keep_link_list|follow_open_links|list_card_allergies|set_card_details)\\28/;
 

@@ -172,7 +172,7 @@ export const { say, tell, table } = wordsOf({
   replaced: ["Replaced by a newer one", "已被更新的病历取代"],
   lost_by_hospital: ["Lost by the hospital", "医院已丢失"],
   withdrawn: ["Withdrawn by the doctor or hospital", "医生或医院已撤回"],
-  erased: ["Erased by the hospital", "医院已删除"],
+  erased: ["Erased", "已删除"],
 
   // Whether anybody could change a record unseen.
   proof: ["Can this record be changed in secret?", "这份病历会被暗中修改吗？"],

@@ -58,9 +58,15 @@ std::string reason_in_words(Language language, std::uint16_t code) {
   return std::string(reason->name.in(language));
 }
 
+std::string erased_read_in_words(Language language, const std::optional<ErasedRecord>& erased) {
+  if (!erased) return "";
+  if (erased->is_hidden) return say(language, "A record that its hospital plans to erase"_t);
+  return say(language, erased->is_upload ? "An erased document that you had added"_t : "An erased record"_t);
+}
+
 // "h2:1.2 (2016-03-11 Emergency admission), h2:1.3"
 std::string accessed_in_words(Language language, const roles::WriteSet& step, const pat::Access& access) {
-  const std::vector<std::string> titles = titles_of(step, access);
+  const std::vector<std::string> titles = titles_of(step, access, language);
   std::vector<std::string> all;
   for (std::size_t i = 0; i < titles.size(); ++i) {
     // A number under earlier keys means nothing under the new ones.
@@ -169,7 +175,7 @@ PatientAccessRow access_row(Language language, const WriteSet& step, const pat::
   row.hospital = short_name(access.hospital);
   row.purpose = access.purpose;
   for (const pat::RecordName& name : access.records) row.records.push_back(to_string(name));
-  row.titles = titles_of(step, access);
+  row.titles = titles_of(step, access, language);
   row.reason = access.reason;
   row.signed_ = asker.is_signed;
   row.on_sup = access.is_on_sup;
@@ -262,7 +268,7 @@ void omit_unreleased(const WriteSet& step, pat::Access& access, bool is_parents)
   std::vector<pat::RecordName> known;
   std::vector<TransactionHash> earlier;
   for (std::size_t i = 0; i < access.records.size(); ++i) {
-    if (!pat::title_of_read(step, access, i)) continue;
+    if (!pat::title_of_read(step, access, i) && !pat::erasure_of_read(step, access, i)) continue;
     known.push_back(access.records[i]);
     if (!access.earlier_records.empty()) earlier.push_back(access.earlier_records[i]);
   }
@@ -348,10 +354,13 @@ std::string access_in_words(Language language, const roles::WriteSet& step, cons
   return text;
 }
 
-std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Access& access) {
+std::vector<std::string> titles_of(const roles::WriteSet& step, const pat::Access& access, Language language) {
   std::vector<std::string> titles;
   titles.reserve(access.records.size());
-  for (std::size_t i = 0; i < access.records.size(); ++i) titles.push_back(pat::title_of_read(step, access, i).value_or(""));
+  for (std::size_t i = 0; i < access.records.size(); ++i) {
+    const auto title = pat::title_of_read(step, access, i);
+    titles.push_back(title ? *title : erased_read_in_words(language, pat::erasure_of_read(step, access, i)));
+  }
   return titles;
 }
 

@@ -1,6 +1,7 @@
 #include "client/patient/audit/access_report.h"
 
 #include "core/roles/patient/account/patient_succession.h"
+#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/shared_tables.h"
 #include "core/roles/records/record_origin.h"
 #include "test/patient_wallet.h"
@@ -59,6 +60,20 @@ TEST_F(AccessWords, name_a_withdrawn_document_in_a_wallet_that_never_had_it) {
   Access under_new_keys;
   under_new_keys.records = {{hospital_id, upload.place}};
   EXPECT_EQ(titles_of(second, under_new_keys), std::vector<std::string>{""}) << "its old number names another record now";
+}
+
+TEST_F(AccessWords, a_withdrawn_upload_stays_in_the_history) {
+  const ErasedRecord upload{{5, 1}, {1}, Sharing::now, false, true}, other{{5, 2}, {2}, Sharing::now};
+  change([&](WriteSet& one) { take_erased_records(one, hospital_id, {{upload, other}}); });
+  Access under_earlier_keys;
+  under_earlier_keys.records.assign(3, {hospital_id, {0, 0}});
+  under_earlier_keys.earlier_records = {upload.htxm, other.htxm, TransactionHash{3}};
+  EXPECT_EQ(titles_of(view(), under_earlier_keys),
+            (std::vector<std::string>{"An erased document that you had added", "An erased record", ""}));
+  Access by_number;
+  by_number.records = {{hospital_id, other.place}};
+  EXPECT_EQ(titles_of(view(), by_number, Language::chinese), std::vector<std::string>{"一份已删除的病历"});
+  EXPECT_EQ(htxm_of_read(view(), by_number, 0), other.htxm) << "new keys know it by that";
 }
 
 TEST_F(AccessWords, count_records_without_a_number) {

@@ -12,6 +12,7 @@
 #include "core/roles/emergency/stop_tags.h"
 #include "core/roles/patient/consent/shared_records.h"
 #include "core/roles/patient/consent/sharing_choices.h"
+#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
 
 namespace caduceus {
@@ -66,6 +67,17 @@ bool may_have_stop(const roles::WriteSet& step, const pat::HeldRecord& record, T
   if (!reads_as_fhir(step, record)) return false;
   const clinical::RecordEntries read = clinical::record_entries(held_text(step, {}, record.htxm()), Language::english, seconds_at(now));
   return std::ranges::any_of(read.entries, is_stop_entry);
+}
+
+// Returns the entries that another hospital has ended, each with the record that did so, or without one if that is erased.
+std::vector<std::pair<std::size_t, std::optional<pat::RecordName>>> entries_ended_elsewhere(const PatientSummary& summary) {
+  const auto name_of_entry = [&](std::size_t entry) { return summary.records[summary.chart.entries[entry].source].name(); };
+  std::vector<std::pair<std::size_t, std::optional<pat::RecordName>>> all;
+  for (const clinical::EntryUpdate& stop : stops_across_hospitals(summary)) all.emplace_back(stop.entry, name_of_entry(stop.by));
+  for (const auto& [entry, hospital] : summary.erased_stops) {
+    if (name_of_entry(entry).hospital != hospital) all.emplace_back(entry, std::nullopt);
+  }
+  return all;
 }
 
 }  // namespace
@@ -123,6 +135,7 @@ bool may_change_marks(const roles::WriteSet& step, std::span<const pat::HeldReco
   const auto is_marked = [&](const pat::HeldRecord& one) { return pat::has_marked_entries(step, one); };
   if (step.has_under(pat::held_exclusions, {}) && std::ranges::any_of(pat::records_of(step), is_marked)) return true;
   const std::vector<pat::RecordNames> readers = records_of_readers(step, now);
+  if (!readers.empty() && !pat::erased_stops_of(step).empty()) return true;
   return std::ranges::any_of(news, [&](const pat::HeldRecord& record) {
     const pat::RecordName name = record.name();
     const auto could_be_misled = [&](const pat::RecordNames& has) {
@@ -135,17 +148,17 @@ bool may_change_marks(const roles::WriteSet& step, std::span<const pat::HeldReco
 bool note_outdated_entries(roles::WriteSet& step, const PatientSummary& summary, bool has_all_records, Time now) {
   const std::vector<clinical::Entry>& entries = summary.chart.entries;
   const std::vector<pat::RecordNames> readers = records_of_readers(step, now);
-  const auto record_of = [&](std::size_t entry) -> const pat::HeldRecord& { return summary.records[entries[entry].source]; };
   std::set<std::pair<std::size_t, std::size_t>> ended;  // by source and position
   std::map<Identity, std::size_t> room;
   bool has_room = true;
-  for (const clinical::EntryUpdate& stop : stops_across_hospitals(summary)) {
-    const pat::HeldRecord& record = record_of(stop.entry);
+  for (const auto& stop : entries_ended_elsewhere(summary)) {
+    const clinical::Entry& entry = entries[stop.first];
+    const pat::HeldRecord& record = summary.records[entry.source];
     const Identity hospital = record.name().hospital;
-    const auto position = static_cast<std::uint32_t>(entries[stop.entry].position);
-    ended.emplace(entries[stop.entry].source, position);
+    const auto position = static_cast<std::uint32_t>(entry.position);
+    ended.emplace(entry.source, position);
     const auto is_misled = [&](const pat::RecordNames& has) {
-      return has.contains(record.name()) && !has.contains(record_of(stop.by).name());
+      return has.contains(record.name()) && !(stop.second && has.contains(*stop.second));
     };
     if (position >= roles::most_outdated_positions || std::ranges::none_of(readers, is_misled)) continue;
     if (pat::is_excluded(step, hospital, roles::outdated_subject(record.htxm(), position))) continue;

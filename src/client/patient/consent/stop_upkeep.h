@@ -23,8 +23,9 @@ void send_stop_key(Wallet& wallet);
 [[nodiscard]] std::vector<clinical::EntryUpdate> stops_across_hospitals(const PatientSummary& summary);
 // Says, without making a chart, whether these new records can change which entries have to be marked.
 [[nodiscard]] bool may_change_marks(const roles::WriteSet& step, std::span<const roles::patient::HeldRecord> news, Time now);
-// Marks each of those entries that an emergency or the reader of a consent has without its stop. If the summary has all of the patient's
-// records, it also lifts the marks of entries that nothing ends any more. Returns false if a hospital had no room for a mark.
+// Marks each of those entries that an emergency or the reader of a consent has without its stop, as well as those whose stop another
+// hospital has erased. If the summary has all of the patient's records, it also lifts the marks of entries that nothing ends any more.
+// Returns false if a hospital had no room for a mark.
 [[nodiscard]] bool note_outdated_entries(roles::WriteSet& step, const PatientSummary& summary, bool has_all_records, Time now);
 // Marks the entries and tells their hospitals, which a new grant needs before it goes out. It makes a chart.
 void mark_outdated_entries(Wallet& wallet, std::vector<Message>& troubles);

@@ -3,6 +3,7 @@
 #include "client/patient/consent/stop_upkeep.h"
 #include "client/patient/sharing/repeat_report.h"
 #include "client/patient/sync/hiding_upkeep.h"
+#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "test/consenting_wallet.h"
 #include "test/counting_tables.h"
@@ -235,6 +236,20 @@ TEST_F(HidingWallet, an_old_stop_marks_the_entry_and_other_news_needs_no_chart) 
   EXPECT_TRUE(may_change_marks(view(), stop, Sharing::now));
   upkeep();
   EXPECT_TRUE(is_marked(order));
+}
+
+TEST_F(HidingWallet, a_stop_that_another_hospital_has_erased_marks_the_entry) {
+  const HeldRecord order = stored(hospital_id, medicine("Warfarin"));
+  must(give(choice_of({order.name()})));
+  ErasedRecord stop{{9, 1}, {9}, Sharing::now};
+  stop.ends.items.push_back({to_hex(order.htxm()) + "/0"});
+  change([&](WriteSet& one) { take_erased_records(one, other_id, {{stop}}); });
+  EXPECT_TRUE(may_change_marks(view(), {}, Sharing::now));
+  upkeep();
+  EXPECT_TRUE(is_marked(order));
+  change([&](WriteSet& one) { take_erased_records(one, other_id, {}); });
+  upkeep();
+  EXPECT_FALSE(is_marked(order)) << "a restore has rejected the erasure, and nothing else ends the entry";
 }
 
 TEST_F(HidingWallet, a_stop_is_not_hidden_unasked_if_its_entry_cannot_be_marked) {

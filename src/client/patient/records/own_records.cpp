@@ -64,7 +64,7 @@ OwnRecordState state_name(const pat::HeldRecord& record) {
 
 std::string state_in_words(Language language, const pat::HeldRecord& record, Time now) {
   constexpr std::uint64_t long_ago = 600'000;  // ms: a record is on the chain after some seconds
-  if (record.erased) return say(language, "erased by the hospital"_t);
+  if (record.erased) return say(language, "erased"_t);
   if (roles::is_desk_notice(record.notice.terms.doctor)) return {};  // MED never has it
   if (record.on_med) return say(language, record.on_med->is_final ? "confirmed on the chain"_t : "on the chain, confirmed soon"_t);
   if (record.notice.terms.written + long_ago > now) return say(language, "on its way to the chain, which can take a few minutes"_t);

@@ -11,13 +11,16 @@
 #include "client/patient/session/own_entry.h"
 #include "client/words/messages.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/merge/stops.h"
 #include "core/clinical/read/mentions.h"
+#include "core/clinical/select/ingredients.h"
 #include "core/clinical/show/plain_names.h"
 #include "core/clinical/text/rtf.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/patient/emergency/patient_index.h"
 #include "core/roles/patient/records/earlier_logs.h"
 #include "core/roles/patient/records/late_records.h"
+#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "core/roles/patient/records/patient_history.h"
 #include "core/roles/patient/records/record_queue.h"
@@ -37,6 +40,7 @@ bool is_long(const pat::HeldRecord& record) { return record.notice.size > roles:
 void add_wallet_findings(HospitalFindings& at, const roles::WriteSet& step, const Identity& hospital, Language language) {
   using enum clinical::SourceReason;
   if (const std::string titles = damaged_records(step, hospital, language); !titles.empty()) at.add(damaged, {}, titles);
+  if (const std::size_t count = pat::count_hidden_records(step, hospital)) at.add(hidden, {}, std::to_string(count));
   at.add_condition(step.get(pat::hospital_conditions, hospital).value_or(roles::HospitalCondition{}));
   const pat::HospitalCursor cursor = pat::cursor_at(step, hospital);
   const bool is_behind = cursor.complete != cursor.asked;
@@ -73,14 +77,54 @@ clinical::Coverage coverage_of(const roles::WriteSet& step, Language language, T
   return coverage;
 }
 
-// Marks the entries that a held record corrects or ends. The words are the same whatever holds that record.
-void warn_of_held_updates(const roles::WriteSet& step, PatientSummary& summary) {
+// Returns every code by which ErasedRecord::ends may name an entry.
+clinical::Texts erasure_codes_of(const clinical::Chart& chart, const clinical::Entry& entry) {
+  const clinical::Source& source = chart.sources[entry.source];
+  if (!source.feeds_chart() || entry.is_ended_by_tag) return {};
+  clinical::Texts codes = clinical::ending_codes(chart, entry);
+  codes.push_back(source.id);
+  codes.push_back(source.id + "/" + std::to_string(entry.position));
+  if (entry.status > clinical::Status::planned) return codes;
+  for (const clinical::Texts& keys : clinical::ingredient_keys(entry)) codes.insert(codes.end(), keys.begin(), keys.end());
+  return codes;
+}
+
+[[gnu::noinline]] void find_erased_stops(std::span<const std::pair<Identity, roles::ErasedRecord>> stops, PatientSummary& summary) {
+  std::set<TransactionHash> in_chart;
+  for (const pat::HeldRecord& one : summary.records) in_chart.insert(one.htxm());
+  std::map<std::string, std::vector<std::size_t>> by_code;
+  for (std::size_t i = 0; i < stops.size(); ++i) {
+    // A wallet keeps its copy of a hidden record.
+    if (in_chart.contains(stops[i].second.htxm)) continue;
+    for (const auto& code : stops[i].second.ends.items) by_code[code.value].push_back(i);
+  }
+  const clinical::Chart& chart = summary.chart;
+  for (std::size_t i = 0; i < chart.entries.size(); ++i) {
+    const clinical::Entry& entry = chart.entries[i];
+    const clinical::Seconds since = std::min(chart.time_of(entry), chart.sources[entry.source].written);
+    for (const std::string& code : erasure_codes_of(chart, entry)) {
+      for (const std::size_t stop : by_code[code]) {
+        // A stop says nothing about a later order of its medicine.
+        if (!clinical::is_ingredient_key(code) || since <= seconds_at(stops[stop].second.written))
+          summary.erased_stops.emplace(i, stops[stop].first);
+      }
+    }
+  }
+}
+
+// Marks the entries that a held or erased record corrects or ends. The words are the same whatever keeps that record away.
+void warn_of_unseen_updates(const roles::WriteSet& step, PatientSummary& summary) {
   std::set<std::pair<pat::RecordName, std::uint32_t>> outdated;
   step.for_each_under(pat::hold_news, {}, [&](const Identity& hospital, const roles::HoldNews& news) {
     for (const auto& [place, position] : news.outdated.items) outdated.emplace(pat::RecordName{hospital, place}, position);
   });
-  if (outdated.empty()) return;
+  if (const auto stops = pat::erased_stops_of(step); !stops.empty()) find_erased_stops(stops, summary);
   clinical::Chart& chart = summary.chart;
+  for (const auto& stop : summary.erased_stops) {
+    const clinical::Entry& entry = chart.entries[stop.first];
+    outdated.emplace(summary.records[entry.source].name(), static_cast<std::uint32_t>(entry.position));
+  }
+  if (outdated.empty()) return;
   std::set<std::string> names;
   const auto is_marked = [&](std::size_t source, std::size_t position) {
     return chart.sources[source].feeds_chart() && outdated.contains({summary.records[source].name(), static_cast<std::uint32_t>(position)});
@@ -112,8 +156,9 @@ Bytes32 chart_inputs(const Wallet& wallet, const LongRecords& long_records, cons
     all = hash({all, first, second});
     return true;
   };
-  for (const roles::TableId table : {pat::held_standings.id, pat::record_notes.id, pat::hold_news.id, pat::record_losses.id,
-                                     roles::patient_table::record_readings.id, roles::patient_table::held_hospital_names.id})
+  for (const roles::TableId table :
+       {pat::held_standings.id, pat::record_notes.id, pat::hold_news.id, pat::record_losses.id, pat::listed_erasures.id,
+        roles::patient_table::record_readings.id, roles::patient_table::held_hospital_names.id})
     step.for_each_bytes(table, {}, {}, add);
   for (const pat::HeldRecord& one : pat::records_of(step)) add(encode(one.name()), encode(one.erased.has_value()));
   add(as_bytes(coverage_of(step, wallet.language(), wall_clock(), &wallet).key()), {});
@@ -200,7 +245,7 @@ PatientSummary summary_of(const roles::WriteSet& step, LongRecords long_records,
     if (has_records || step.has_under(pat::visits, encode(hospital)))
       HospitalFindings(summary.chart.coverage.findings, hospital, name, language).add_absence(held.standing.note);
   }
-  warn_of_held_updates(step, summary);
+  warn_of_unseen_updates(step, summary);
   name_from_register(step, summary.chart.patient);
   return summary;
 }

@@ -24,6 +24,7 @@ struct PatientSummary {
   std::vector<roles::patient::HeldRecord> records;  // the chart's sources, in their order
   LongRecords long_records;
   clinical::Chart chart;
+  std::set<std::pair<std::size_t, Identity>> erased_stops{};  // each entry that an erased record updated, with that record's hospital
 
   [[nodiscard]] std::string json_of(const roles::WriteSet& step, std::size_t source) const;
 };

@@ -5,6 +5,7 @@
 #include "client/operation/chart_report.h"
 #include "client/patient/consent/chosen_summary.h"
 #include "core/roles/patient/records/late_records.h"
+#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/patient_history.h"
 #include "core/roles/patient/records/record_queue.h"
 #include "test/patient_wallet.h"
@@ -136,6 +137,30 @@ TEST_F(SummaryOfWallet, a_choice_does_not_announce_a_held_record) {
   }
   change([&](WriteSet& one) { one.put(hospital_cursors, hospital_id, HospitalCursor{{}, Sharing::now + 1, Sharing::now, {}}); });
   EXPECT_TRUE(says("not available")) << "the hospital did not answer";
+}
+
+TEST_F(SummaryOfWallet, marks_a_medicine_whose_stop_is_erased_or_hidden) {
+  visit();
+  const RecordNotice order = fhir(
+      1,
+      R"({"resourceType":"MedicationStatement","status":"active","effectiveDateTime":"2020-01-01",)" R"("medicationCodeableConcept":{"text":"Methotrexate"}})");
+  ASSERT_EQ(take(order), true);
+  const auto is_marked_by = [&](const std::string& code, Time written = Sharing::now) {
+    ErasedRecord stop{{1, 2}, {9}, written, true};
+    stop.ends.items.push_back({code});
+    change([&](WriteSet& one) { take_erased_records(one, hospital_id, {{stop}}); });
+    const auto has_mark = [](const nlohmann::json& shown) { return shown["medicines"].dump().find("may no longer") != std::string::npos; };
+    EXPECT_EQ(has_mark(chart_of_first()), has_mark(chart())) << code;
+    return has_mark(chart());
+  };
+  const std::string id = to_hex(hash_of(order.terms));
+  EXPECT_TRUE(is_marked_by(id + "/0"));
+  EXPECT_TRUE(is_marked_by(id));
+  EXPECT_TRUE(is_marked_by("systemic|methotrexate"));
+  EXPECT_FALSE(is_marked_by("systemic|methotrexate", Time(1000))) << "it was ordered again after the stop";
+  EXPECT_FALSE(is_marked_by("systemic|warfarin"));
+  EXPECT_FALSE(is_marked_by(id + "/1"));
+  EXPECT_EQ(chart()["sources"]["hospitals"][0]["reason"], "hidden");
 }
 
 TEST_F(SummaryOfWallet, a_choice_never_vouches_for_no_known_allergy) {

@@ -9,6 +9,7 @@
 #include "client/patient/records/record_pages.h"
 #include "client/patient/session/own_entry.h"
 #include "core/crypto/primitives/hash.h"
+#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "core/roles/patient/records/patient_history.h"
 
@@ -22,7 +23,7 @@ constexpr roles::Table<Identity, JudgedCursor> judged_cursors{roles::patient_tab
 // Hashes what a judgement depends on, apart from the records.
 Bytes32 hiding_choices(const roles::WriteSet& step) {
   Bytes32 all{};
-  for (const roles::TableId table : {pat::held_exclusions.id, pat::record_losses.id}) {
+  for (const roles::TableId table : {pat::held_exclusions.id, pat::record_losses.id, pat::listed_erasures.id}) {
     step.for_each_bytes(table, {}, {}, [&](ByteView key, ByteView value) {
       all = hash({all, key, value});
       return true;

@@ -10,6 +10,7 @@
 #include "core/roles/patient/audit/earlier_accesses.h"
 #include "core/roles/patient/audit/grant_audit.h"
 #include "core/roles/patient/records/earlier_logs.h"
+#include "core/roles/patient/records/listed_erasures.h"
 
 namespace caduceus::roles::patient {
 namespace {
@@ -168,6 +169,10 @@ std::optional<std::string> title_of_read(const WriteSet& step, const Access& acc
   return document ? std::optional(document->title.value) : std::nullopt;
 }
 
+std::optional<ErasedRecord> erasure_of_read(const WriteSet& step, const Access& access, std::size_t index) {
+  return step.get(listed_erasures, {access.records.at(index).hospital, htxm_of_read(step, access, index)});
+}
+
 TransactionHash htxm_of_read(const WriteSet& step, const Access& access, std::size_t index) {
   const RecordName& name = access.records.at(index);
   if (const auto record = record_at(step, name)) return record->htxm();
@@ -175,6 +180,9 @@ TransactionHash htxm_of_read(const WriteSet& step, const Access& access, std::si
   TransactionHash found{};
   step.for_each_under(withdrawn_documents, {}, [&](const TransactionHash& htxm, const WithdrawnDocument& document) {
     if (document.name == name) found = htxm;
+  });
+  step.for_each_under(listed_erasures, encode(name.hospital), [&](const auto& /*key*/, const ErasedRecord& erased) {
+    if (erased.place == name.place) found = erased.htxm;
   });
   return found;
 }

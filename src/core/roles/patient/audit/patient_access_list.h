@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/roles/logged_entry.h"
+#include "core/roles/messages/records.h"
 #include "core/roles/patient/audit/patient_accesses.h"
 #include "core/roles/patient/consent/patient_grants.h"
 #include "core/threshold/scan_kind.h"
@@ -69,6 +70,8 @@ struct Access {
 
 // Returns the title of one of an access's records, if the wallet has that record or knows it as a withdrawn document.
 [[nodiscard]] std::optional<std::string> title_of_read(const WriteSet& step, const Access& access, std::size_t index);
+// Returns what its hospital says of it, if it is erased or hidden for erasure.
+[[nodiscard]] std::optional<ErasedRecord> erasure_of_read(const WriteSet& step, const Access& access, std::size_t index);
 // Returns its htxM, or zeros if the wallet does not know that.
 [[nodiscard]] TransactionHash htxm_of_read(const WriteSet& step, const Access& access, std::size_t index);
 

@@ -6,6 +6,7 @@
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/grant_messages.h"
 #include "core/roles/patient/records/found_repeats.h"
+#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/scan_cursor.h"
 
 namespace caduceus::roles::patient {
@@ -18,10 +19,16 @@ bool knows_erasure(const WriteSet& step, const Identity& hospital, const Transac
                 : step.get(early_receipts, std::pair(hospital, htxm)).has_value();
 }
 
-bool is_missed(const WriteSet& step, const Identity& hospital, const History::Record& record) {
+bool lacks_message(const WriteSet& step, const Identity& hospital, const History::Record& record) {
   if (record.has_note && !step.get(record_notes, record.htxm) && !step.get(early_notes, std::pair(hospital, record.htxm))) return true;
   if (record.is_erased) return !knows_erasure(step, hospital, record.htxm);
   return step.get(records_by_hash, record.htxm) != RecordName{hospital, record.place};
+}
+
+// A hospital sends nothing about a hidden record, so waiting for it would hold up the wallet for a week.
+bool is_missed(const WriteSet& step, const Identity& hospital, const History::Record& record) {
+  if (!lacks_message(step, hospital, record)) return false;
+  return record.is_erased || !step.get(listed_erasures, {hospital, record.htxm}).value_or(ErasedRecord{}).is_hidden;
 }
 
 // Says whether a subject is known to be another hospital, or a record that another one keeps.

@@ -107,6 +107,9 @@ Checked<void> take_erasure(WriteSet& step, const G1& ppub, const VerificationKey
     step.erase(record_bytes, receipt.htxm);
     step.erase(document_copies, receipt.htxm);
     step.put(withdrawn_documents, receipt.htxm, WithdrawnDocument{*name, record.notice.title});
+  } else if (step.get(hospital_cursors, hospital.identity)) {
+    // The record leaves the chart now, and only the comparison brings what it ended.
+    compare_soon(step, hospital.identity);
   }
   step.put(held_records, *name, record);
   return {};
