@@ -8,6 +8,7 @@
 #include "core/roles/patient/audit/patient_access_list.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/records/late_records.h"
+#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "core/roles/patient/records/patient_history.h"
 
@@ -47,12 +48,22 @@ Result<roles::History> ask_history(Wallet& wallet, const Identity& hospital, rol
   return wallet.hospitals().ask(hospital, ask = {});
 }
 
+// A hospital that refuses is asked again in the next comparison. If it has fallen silent, the rest of this comparison reports that.
+Result<void> fetch_erased_records(Wallet& wallet, const Identity& hospital) {
+  const auto listed = wallet.hospitals().ask(hospital, roles::AskErased{});
+  if (!listed) return {};
+  roles::WriteSet step = wallet.step();
+  pat::take_erased_records(step, hospital, *listed);
+  return step.writes().empty() ? Result<void>() : wallet.commit(step);
+}
+
 // Returns how many entries the hospital's access log has of the patient.
 Result<std::uint64_t> compare_with(Wallet& wallet, const Identity& hospital, Synced& synced) {
   wallet.hospitals().bind_key(hospital, wallet.self().ppub, wallet.self().keys.signing, wallet.rng());
   bool has_all = true, is_first = true, has_started_over = false;
   for (roles::AskHistory ask = pat::overlapping_ask(wallet.step(), hospital);;) {
     TRY(const roles::History page, ask_history(wallet, hospital, ask, std::exchange(is_first, false)));
+    if (pat::may_have_erasures(wallet.step(), hospital, page)) TRY_VOID(fetch_erased_records(wallet, hospital));
     TRY(const bool has_page, fetch_missed(wallet, hospital, page, synced));
     has_all = has_all && has_page;
     roles::WriteSet step = wallet.step();
