@@ -72,6 +72,15 @@ export const fixedFaults: Record<string, string> = {
   'The export for a parent omits a confidential read from before new keys.': `join who=child;
     write who=child by=staff-h1 kind=note label=sensitive; firstCard who=child; emergency who=child by=staff-h4; restoreAccess who=child`,
 
+  // Erased records
+  'A medicine whose stop was erased does not look plainly current.':
+    'join; write by=staff-h1 kind=medicine label=none; stop by=staff-h1; consent to=staff-h2 follows=yes; erase record=3 by=operator',
+  'A record that waits for erasure does not keep the app with new keys from proposing the others.': `join;
+    feed via=put kind=allergy label=none; feed via=put kind=medicine label=none; erase record=2 by=clerk; approveErasure; restoreAccess;
+    consent to=staff-h2 follows=yes`,
+  'The read of a withdrawn document stays in the history when a front desk restores access.':
+    'join; upload; firstCard; emergency by=staff-h4; withdrawUpload; restoreAccess',
+
   // Quotas and reports
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,

@@ -66,22 +66,6 @@ export const knownFaults: KnownFault[] = [
     example: 'join; firstCard; emergency by=staff-h1; report words=text; restoreAccess; answerReport',
   },
   {
-    id: 'withdrawn-upload-unnamed',
-    what: 'After the front desk has restored access, the history lacks the emergency read of a document that the patient had withdrawn.',
-    patterns: {
-      'not in history': about(
-        ({ id, author, erasure }, sighting) =>
-          author === 'patient' &&
-          erasure &&
-          stepsOf(sighting, 'withdrawUpload').some(
-            (withdrawal) =>
-              withdrawal.args.fact === id && stepsOf(sighting, 'restoreAccess', 'comeOfAge').some((step) => step.id > withdrawal.id),
-          ),
-      ),
-    },
-    example: 'join; upload; firstCard; emergency by=staff-h4; withdrawUpload; restoreAccess',
-  },
-  {
     id: 'card-details-lost',
     what: "New keys drop the emergency card's details.",
     patterns: {
@@ -129,25 +113,6 @@ export const knownFaults: KnownFault[] = [
     what: 'A doctor whose invitation was cancelled is listed as licensed.',
     patterns: { 'not done': after('cancelInvitation', /listed with a licence/) },
     example: 'join; cancelInvitation',
-  },
-  {
-    id: 'erased-stop',
-    what: 'A medicine or diagnosis whose stop was erased looks plainly current again.',
-    patterns: { 'looks current': about(({ role, erasure }) => role === 'stop' && erasure) },
-    example:
-      'join; write by=staff-h1 kind=medicine label=none; stop by=staff-h1; consent to=staff-h2 follows=yes; erase record=3 by=operator',
-  },
-  {
-    id: 'erased-blocks-proposal',
-    what: 'After an erasure and restored access, the app takes the erased record for one that is not loaded, and proposes nothing.',
-    patterns: {
-      refused: (sighting) =>
-        /are not all on this device/.test(sighting.what) &&
-        sighting.truth.facts.some(({ person, records }) => person === sighting.person && records.some(({ erasure }) => erasure)) &&
-        keyChanges(sighting).length > 0,
-    },
-    example: `join; feed via=put kind=allergy label=none; feed via=put kind=medicine label=none; erase record=2 by=clerk; approveErasure;
-      restoreAccess; consent to=staff-h2 follows=yes`,
   },
   {
     id: 'erasure-at-once',

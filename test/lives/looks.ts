@@ -216,6 +216,9 @@ export class Looks {
       const rows = history.accesses.filter((row) => row.doctor === family.accountOf(doctor));
       if (rows.some(({ excerpt_of }) => excerpt_of === record.hospital)) continue;
       if (rows.some(({ titles }) => titles.some((title) => title !== '' && title.includes(this.titleOf(record))))) continue;
+      // The hospital has erased the title, so only the app that had the document still knows it.
+      const hasLostTitle = isOwnErased && record.id < (person.restoredAt ?? 0);
+      if (hasLostTitle && rows.some(({ titles }) => titles.includes('An erased document that you had added'))) continue;
       this.say('not in history', `the history lacks that doctor ${doctor.login} has read ${describe(record)}`, {
         reader: doctor,
         person,

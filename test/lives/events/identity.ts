@@ -57,6 +57,7 @@ async function restoreAccess(family: Family, person: Person) {
     link.waitsForVisit = true;
   }
   takeKeys(family, person, identity, device);
+  person.restoredAt = family.step;
   move(family, person, home);
   endRights(family, person, 'doubtful');
   // The old phone is shut out everywhere once all members have heard of the new keys, which takes seconds.
