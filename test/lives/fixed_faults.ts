@@ -98,6 +98,8 @@ export const fixedFaults: Record<string, string> = {
 
   // Erased records
   'A medicine whose stop was erased does not look plainly current.':
+    'join; write by=staff-h1 kind=medicine label=none; stop by=staff-h1; consent to=staff-h2 follows=yes; erase record=3 by=force',
+  'A medicine whose stop waits for its erasure does not look plainly current.':
     'join; write by=staff-h1 kind=medicine label=none; stop by=staff-h1; consent to=staff-h2 follows=yes; erase record=3 by=operator',
   'A record that waits for erasure does not keep the app with new keys from proposing the others.': `join;
     feed via=put kind=allergy label=none; feed via=put kind=medicine label=none; erase record=2 by=clerk; approveErasure; restoreAccess;

@@ -39,9 +39,6 @@ const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': patter
 
 const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
   steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
-const newKeys = ['signOutOthers', 'restoreAccess', 'comeOfAge', 'newPrintedCard'];
-const keyChanges = (sighting: Sighting) => stepsOf(sighting, ...newKeys);
-const hasNewKeysSince = (id: number, sighting: Sighting) => keyChanges(sighting).some((step) => step.id > id);
 const hasPostedWithdrawal = ({ fact }: MedicalRecord) =>
   fact.records.some(({ role, author }) => role === 'withdrawal' && author === 'post');
 
@@ -52,8 +49,6 @@ const sharesProduct = about(
 );
 
 export const knownFaults: KnownFault[] = [
-  // New keys, and ended rights
-
   // The hospitals' systems
   {
     id: 'link-without-number',

@@ -129,8 +129,9 @@ Result<void> ExamplePeople::invite(const std::string& folder) {
   const auto doctor = std::ranges::find(doctors, folder, [](const json& one) { return one.at("folder").get<std::string>(); });
   if (doctor != doctors.end()) return network_.invite(folder, "doctor", doctor->at("hospital").get<std::string>(), {"--name", folder});
   const json& patient = find(all_->at("patients"), folder);
-  TRY_VOID(network_.invite(folder, "patient", "h1",
-                           {"--known-as", patient.at("known_as").get<std::string>(), "--born", patient.at("born").get<std::string>(), "--yes"}));
+  TRY_VOID(
+      network_.invite(folder, "patient", "h1",
+                      {"--known-as", patient.at("known_as").get<std::string>(), "--born", patient.at("born").get<std::string>(), "--yes"}));
   for (const char* const hospital : {"h2", "h4"}) TRY_VOID(network_.run(folder, {"patient", "visit", "--hospital", hospital}));
   return {};
 }
