@@ -77,7 +77,7 @@ wallet_unit(core chains
     session/own_standings audit/author_reads records/late_records records/earlier_logs audit/earlier_accesses records/scan_cursor
     consent/consents audit/grant_audit consent/shared_records consent/sharing_choices audit/emergency_scan records/patient_error_reports
     records/document_copies records/export_parts records/photo_metadata emergency/patient_locks emergency/patient_matching
-    audit/patient_bars consent/name_lists records/listed_erasures
+    audit/patient_bars consent/name_lists
     account/patient_recovery emergency/patient_slot_upkeep account/patient_succession)
 wallet_unit(core clinical
   core/clinical/ text/folding text/frozen_folding text/search_terms text/typed_date text/rtf read/examinations

@@ -120,7 +120,6 @@ caduceus_library(patient_roles
           patient/audit/patient_access_list.h patient/audit/patient_accesses.h patient/consent/patient_grants.h
           patient/emergency/patient_index.h patient/emergency/index_conflicts.h patient/emergency/retired_vaults.h
           patient/patient_devices.h patient/replication.h patient/shared_tables.h patient/audit/author_reads.h
-          patient/records/listed_erasures.h
           patient/records/late_records.h patient/consent/consents.h patient/audit/grant_audit.h patient/consent/shared_records.h
           patient/consent/sharing_choices.h patient/records/patient_error_reports.h patient/records/document_copies.h
           patient/records/export_parts.h patient/records/photo_metadata.h patient/records/lost_records.h patient/records/record_queue.h
@@ -134,7 +133,6 @@ caduceus_library(patient_roles
           patient/audit/patient_news.cpp patient/audit/emergency_scan.cpp patient/audit/patient_access_list.cpp
           patient/audit/patient_accesses.cpp patient/consent/patient_grants.cpp patient/emergency/index_conflicts.cpp
           patient/emergency/retired_vaults.cpp patient/patient_devices.cpp patient/replication.cpp patient/shared_tables.cpp
-          patient/records/listed_erasures.cpp
           patient/audit/author_reads.cpp patient/records/late_records.cpp patient/consent/consents.cpp patient/audit/grant_audit.cpp
           patient/consent/shared_records.cpp patient/consent/sharing_choices.cpp patient/records/patient_error_reports.cpp
           patient/records/document_copies.cpp patient/records/export_parts.cpp patient/records/photo_metadata.cpp

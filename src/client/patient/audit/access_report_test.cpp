@@ -1,7 +1,7 @@
 #include "client/patient/audit/access_report.h"
 
 #include "core/roles/patient/account/patient_succession.h"
-#include "core/roles/patient/records/listed_erasures.h"
+#include "core/roles/patient/records/patient_history.h"
 #include "core/roles/patient/shared_tables.h"
 #include "core/roles/records/record_origin.h"
 #include "test/patient_wallet.h"

@@ -12,8 +12,8 @@
 #include "core/roles/emergency/stop_tags.h"
 #include "core/roles/patient/consent/shared_records.h"
 #include "core/roles/patient/consent/sharing_choices.h"
-#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
+#include "core/roles/patient/records/patient_history.h"
 
 namespace caduceus {
 namespace {

@@ -3,8 +3,8 @@
 #include "client/patient/consent/stop_upkeep.h"
 #include "client/patient/sharing/repeat_report.h"
 #include "client/patient/sync/hiding_upkeep.h"
-#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
+#include "core/roles/patient/records/patient_history.h"
 #include "test/consenting_wallet.h"
 #include "test/counting_tables.h"
 

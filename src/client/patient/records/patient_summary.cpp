@@ -20,7 +20,6 @@
 #include "core/roles/patient/emergency/patient_index.h"
 #include "core/roles/patient/records/earlier_logs.h"
 #include "core/roles/patient/records/late_records.h"
-#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "core/roles/patient/records/patient_history.h"
 #include "core/roles/patient/records/record_queue.h"

@@ -5,7 +5,6 @@
 #include "client/operation/chart_report.h"
 #include "client/patient/consent/chosen_summary.h"
 #include "core/roles/patient/records/late_records.h"
-#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/patient_history.h"
 #include "core/roles/patient/records/record_queue.h"
 #include "test/patient_wallet.h"

@@ -9,7 +9,6 @@
 #include "core/roles/patient/audit/patient_access_list.h"
 #include "core/roles/patient/patient_devices.h"
 #include "core/roles/patient/records/late_records.h"
-#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "core/roles/patient/records/patient_history.h"
 

@@ -9,7 +9,6 @@
 #include "client/patient/records/record_pages.h"
 #include "client/patient/session/own_entry.h"
 #include "core/crypto/primitives/hash.h"
-#include "core/roles/patient/records/listed_erasures.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "core/roles/patient/records/patient_history.h"
 

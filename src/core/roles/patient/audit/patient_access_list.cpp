@@ -10,7 +10,7 @@
 #include "core/roles/patient/audit/earlier_accesses.h"
 #include "core/roles/patient/audit/grant_audit.h"
 #include "core/roles/patient/records/earlier_logs.h"
-#include "core/roles/patient/records/listed_erasures.h"
+#include "core/roles/patient/records/patient_history.h"
 
 namespace caduceus::roles::patient {
 namespace {

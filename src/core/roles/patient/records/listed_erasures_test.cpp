@@ -1,4 +1,3 @@
-#include "core/roles/patient/records/listed_erasures.h"
 
 #include "core/roles/patient/records/patient_history.h"
 #include "test/patient_wallet.h"
