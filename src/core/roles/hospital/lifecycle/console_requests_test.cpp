@@ -198,7 +198,7 @@ TEST(PatientFiles, AnyNameFindsTheWholeLog) {
   const std::vector<std::uint64_t> all{6, 5, 4, 3, 1};
   for (const char* const name : {"first", "second", "unread", "fi", "unr"}) {
     for (const std::uint64_t page_size : {1U, 2U, 9U}) EXPECT_EQ(world.entries_found_by(name, page_size), all) << name << page_size;
-    EXPECT_EQ(world.list(ListEmergencies{{.patient = {name}}}).size(), 2U) << "they were grouped before the names were joined";
+    EXPECT_EQ(world.list(ListEmergencies{{.patient = {name}}}).size(), 1U) << name;
   }
   EXPECT_EQ(world.entries_found_by("other"), std::vector<std::uint64_t>{2});
 }

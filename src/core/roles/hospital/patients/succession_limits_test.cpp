@@ -36,11 +36,11 @@ TEST_F(HospitalSuccessionTest, AllPatientsTogetherHaveALimit) {
   EXPECT_EQ(check_successor_limit(step, hospital, before, now), reject(Reject::successor_limit));
 }
 
-TEST_F(HospitalSuccessionTest, AReplacedNameIsRefusedEveryRequestButItsOrder) {
+TEST_F(HospitalSuccessionTest, AReplacedNameIsRefusedEveryRequestButItsOrderAndADeskCode) {
   replace_name(step, hospital, before, after, now);
 #define CADUCEUS_ROW_OF(Request, ...) row_of<Request>,
   for (const RequestRow* const row : {CADUCEUS_REQUESTS(CADUCEUS_ROW_OF)}) {
-    EXPECT_EQ(check_keys(step, *row, before, now).has_value(), row == row_of<Readmit>) << int{row->number};
+    EXPECT_EQ(check_keys(step, *row, before, now).has_value(), row == row_of<Readmit> || row == row_of<UseDeskCode>) << int{row->number};
     EXPECT_TRUE(check_keys(step, *row, after, now));
   }
 #undef CADUCEUS_ROW_OF
