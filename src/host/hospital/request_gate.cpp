@@ -26,9 +26,9 @@ void RequestGate::admit_genuine(RecordCall call, const Serve& serve) {
   progress_.compare();
   if (progress_.must_stop()) return context_.refuse(call, Reject::sup_behind);
   if (row.waits_for(wait_for::due_orders)) context_.settle_orders(call.caller);
-  Checked<void> checked = roles::check_keys(context_.step(), row, call.caller, context_.now());
-  if (checked) checked = check_node(call);
-  if (checked) checked = check_relationship(call);
+  const roles::SenderFacts facts{[&] { return check_node(call); }, [&] { return directories_.employment_of(call.caller); },
+                                 [&] { return context_.is_seated(call.caller); }, [&] { return find_link(call); }};
+  const auto checked = roles::check_sender(context_.step(), row, call.caller, context_.self(), context_.now(), facts);
   if (!checked) return context_.refuse(call, checked.error());
   if (row.waits_for(wait_for::search_index | wait_for::birth_index | wait_for::audit_index)) {
     roles::WriteSet step = context_.step();
@@ -46,14 +46,8 @@ Checked<void> RequestGate::check_node(RecordCall& call) {
   return {};
 }
 
-Checked<void> RequestGate::check_relationship(RecordCall& call) {
-  const Role role = call.caller.role;
-  if (role == Role::doctor) return roles::check_doctor(*call.row, directories_.employment_of(call.caller), context_.self(), context_.now());
-  if (role == Role::hospital && call.row->names(sender::seated_hospital) && !context_.is_seated(call.caller))
-    return reject(Reject::caller_other);
-  if (role == Role::patient && !call.row->names(sender::any_patient)) {
-    TRY(call.link, context_.visit_of(call.caller));
-  }
+Checked<void> RequestGate::find_link(RecordCall& call) {
+  TRY(call.link, context_.visit_of(call.caller));
   return {};
 }
 

@@ -26,7 +26,7 @@ class RequestGate {
   // Goes on once the caller's key is known to be genuine.
   void admit_genuine(RecordCall call, const Serve& serve);
   [[nodiscard]] Checked<void> check_node(RecordCall& call);
-  [[nodiscard]] Checked<void> check_relationship(RecordCall& call);
+  [[nodiscard]] Checked<void> find_link(RecordCall& call);
 
   RecordContext& context_;
   RecordCallers& keys_;

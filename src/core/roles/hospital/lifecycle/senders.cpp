@@ -6,6 +6,19 @@
 #include "core/roles/hospital/state/name_changes.h"
 
 namespace caduceus::roles {
+namespace {
+
+// Decides a doctor's standing, and whether it allows this request (docs/protocol.md §2, "A doctor's standing").
+Checked<void> check_doctor(const RequestRow& row, const Employment& doctor, const Identity& self, Time now) {
+  if (!row.names(sender::any_doctor) && doctor.employer != self) return reject(Reject::caller_other);
+  if (row.names(sender::lapsed_doctor)) return {};
+  if (doctor.is_revoked) return reject(Reject::doctor_revoked);
+  // A copy of a directory can be behind, and must not refuse an emergency. A revocation outlasts every licence that could be shown.
+  if (row.names(sender::shows_licence) || !doctor.licensed_until || now < *doctor.licensed_until) return {};
+  return reject(*doctor.licensed_until == Time() ? Reject::doctor_revoked : Reject::licence_expired);
+}
+
+}  // namespace
 
 bool is_for_kind_of(const RequestRow& row, const Identity& caller, const Identity& self) {
   if (caller.role == Role::doctor) return row.names(sender::any_doctor | sender::own_doctor);
@@ -28,13 +41,14 @@ Checked<void> check_keys(const WriteSet& step, const RequestRow& row, const Iden
   return {};
 }
 
-Checked<void> check_doctor(const RequestRow& row, const Employment& doctor, const Identity& self, Time now) {
-  if (!row.names(sender::any_doctor) && doctor.employer != self) return reject(Reject::caller_other);
-  if (row.names(sender::lapsed_doctor)) return {};
-  if (doctor.is_revoked) return reject(Reject::doctor_revoked);
-  // A copy of a directory can be behind, and must not refuse an emergency. A revocation outlasts every licence that could be shown.
-  if (row.names(sender::shows_licence) || !doctor.licensed_until || now < *doctor.licensed_until) return {};
-  return reject(*doctor.licensed_until == Time() ? Reject::doctor_revoked : Reject::licence_expired);
+Checked<void> check_sender(const WriteSet& step, const RequestRow& row, const Identity& caller, const Identity& self, Time now,
+                           const SenderFacts& facts) {
+  if (!is_for_kind_of(row, caller, self)) return reject(Reject::caller_other);
+  TRY_VOID(check_keys(step, row, caller, now));
+  TRY_VOID(facts.check_node());
+  if (caller.role == Role::doctor) return check_doctor(row, facts.employment(), self, now);
+  if (caller.role == Role::hospital && row.names(sender::seated_hospital) && !facts.is_seated()) return reject(Reject::caller_other);
+  return caller.role == Role::patient && !row.names(sender::any_patient) ? facts.check_link() : Checked<void>();
 }
 
 Checked<void> check_recipient(const WriteSet& step, const Identity& depositor, const Identity& recipient, Time now) {

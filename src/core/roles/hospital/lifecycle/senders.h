@@ -1,6 +1,8 @@
-// Decides whether a caller is among the senders that a request's row names (core/roles/messages/request_list.h), as far as the hospital's
-// tables tell. host/hospital/request_gate.h adds what needs SUP.
+// Decides whether a caller is among the senders that a request's row names (core/roles/messages/request_list.h).
+// host/hospital/request_gate.h authenticates the caller, waits, and supplies the facts that are not in the hospital's tables.
 #pragma once
+
+#include <functional>
 
 #include "core/roles/messages/request_list.h"
 
@@ -18,9 +20,18 @@ struct Employment {
   bool is_revoked = false;  // also if the employer has left
   std::optional<Time> licensed_until{};  // in the employer's directory, if this node has an entry
 };
-// Decides a doctor's standing, and whether it allows this request (docs/protocol.md §2, "A doctor's standing").
-// Errors: Reject::caller_other, doctor_revoked, licence_expired.
-[[nodiscard]] Checked<void> check_doctor(const RequestRow& row, const Employment& doctor, const Identity& self, Time now);
+
+// What a node knows beyond its tables. Each question is asked at most once, and only if the decision depends on it.
+struct SenderFacts {
+  std::function<Checked<void>()> check_node;  // that it has what the request waits for
+  std::function<Employment()> employment;
+  std::function<bool()> is_seated;
+  std::function<Checked<void>()> check_link;
+};
+// Makes the gate's whole decision about a caller whose key is genuine.
+// Errors: Reject::caller_other, doctor_revoked, licence_expired; those of check_keys() and of the facts.
+[[nodiscard]] Checked<void> check_sender(const WriteSet& step, const RequestRow& row, const Identity& caller, const Identity& self,
+                                         Time now, const SenderFacts& facts);
 
 // Checks that somebody would read a doctor's message to this patient. A hospital's message is never refused for that, since it would be sent
 // again for ever. Errors: Reject::patient_moved, patient_on_paper, patient_left.
