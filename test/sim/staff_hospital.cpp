@@ -1,30 +1,23 @@
 #include "test/sim/staff_hospital.h"
 
 #include "core/roles/hospital/emergency/hospital_backing.h"
-#include "core/roles/hospital/lifecycle/desk_code_use.h"
-#include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/patients/numbers.h"
-#include "core/roles/hospital/patients/representatives.h"
 #include "core/roles/hospital/records/hidden_records.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/hospital_publishing.h"
 #include "core/roles/hospital/restore/endings_journal.h"
 #include "core/roles/hospital/restore/progress.h"
 #include "core/roles/hospital/state/name_changes.h"
-#include "test/sim/story_steps.h"
+#include "test/sim/staff_steps.h"
 
 namespace caduceus::sim::staff {
 namespace {
 
 using roles::WriteSet;
 
-constexpr Time start{1'799'971'200'000};
-constexpr std::uint64_t hour = 3'600'000;  // ms
 constexpr const char* number_system = "urn:example:mrn";
 
-Identity identity_of(Id wallet) { return {Role::patient, {std::string(1, static_cast<char>('a' + wallet))}, 1}; }
-Id wallet_of(const Identity& patient) { return static_cast<Id>(patient.name.value.front() - 'a'); }
 roles::MedicalRecordNumber record_number(Id number) { return {{number_system}, {std::to_string(100 + number)}}; }
 SecretKey code_of(Id order) { return SecretKey(Bytes32{static_cast<Byte>(order)}); }
 
@@ -38,30 +31,9 @@ roles::StaffActor actor_of(Id account) {
   return {{std::to_string(login_of(account))}, role, roles::StaffChannel::portal, {}, account};
 }
 
-// Has the keys and key agreements, which all seeds of a process share.
-struct People {
-  SupWorld world{1, 1, 1, 0};
-  const G1& ppub = world.keys().parameters.signing;
-  const SigningKey& signing = world.hospital(0).keys.signing;
-  const Identity& doctor = world.doctor(0).identity();
-  std::vector<roles::Meet> meetings;
-  std::vector<Responder> links;
-
-  People() {
-    for (Id wallet = 0; wallet < wallet_count; ++wallet) {
-      const SupWorld::Member one = world.enrol(identity_of(wallet), signing.identity);
-      auto [initiator, responder] = agree(world, one, world.hospital(0));
-      meetings.push_back({roles::make_card(ppub, one.keys.signing, one.sealing, one.hospital, world.rng), initiator.hello()});
-      links.push_back(std::move(responder));
-    }
-  }
-};
-
-const People& people() {
-  static const People all;
-  return all;
-}
-const Identity& self() { return people().signing.identity; }
+constexpr Id here = 0;  // among the hospitals
+const Identity& self() { return people().hospital(here); }
+const Identity& the_doctor() { return people().doctor(here); }
 
 }  // namespace
 
@@ -82,20 +54,18 @@ Hospital::Hospital(const Model& model, std::uint64_t seed, std::string_view bug)
   }
   roles::DoctorBackings pin;
   pin.key = G2::generator();
-  step.put(roles::doctor_backings, people().doctor, pin);
+  step.put(roles::doctor_backings, the_doctor(), pin);
   disk_->apply(step);
   back_up();
 }
 
-Time Hospital::now() const { return start + (model_.now * hour); }
+Time Hospital::now() const { return time_at(model_.now); }
 
 roles::OrderContext Hospital::context() const {
   return {self(), now(),
           [this](const roles::StaffActor& one) { return bug_ == "keep-removed-account" || !model_.removed.contains(one.account_id); },
-          [](const Identity& who) { return who == people().doctor; }};
+          [](const Identity& who) { return who == the_doctor(); }};
 }
-
-roles::UploadedRecord Hospital::new_body() { return {rng_.bytes<32>(), rng_.bytes<32>(), 1}; }
 
 bool Hospital::write_if(bool is_accepted, const WriteSet& step) {
   if (is_accepted) disk_->apply(step);
@@ -124,15 +94,14 @@ Holdings Hospital::holdings() const {
     while (person < stranger && view.get(roles::names_of_patients, patient) != name_of(person)) ++person;
     found.entries[wallet] = {person, encode(view.get(roles::representations, patient))};
   }
-  found.has_pin = view.get(roles::doctor_backings, people().doctor).value().key.has_value();
+  found.has_pin = view.get(roles::doctor_backings, the_doctor()).value().key.has_value();
   return found;
 }
 
 bool Hospital::serves(Id wallet) const {
   const WriteSet view(*disk_);
-  const Identity patient = identity_of(wallet);
-  return view.has_under(roles::visits, encode(patient)) && !view.get(roles::replaced_patients, patient) &&
-         !view.get(roles::ended_agreements, patient) && !roles::has_representation_ended(view, patient, now());
+  return !view.get(roles::replaced_patients, identity_of(wallet)) &&
+         pass_gate(view, here, roles::row_of<roles::AskOwnOrder>, identity_of(wallet), now()).has_value();
 }
 
 std::set<std::pair<Id, std::uint64_t>> Hospital::waiting_notices() const {
@@ -156,7 +125,7 @@ void Hospital::run_timers() {
   for (const roles::OrderList list : {pending, codes, erasures, closed}) std::ignore = roles::list_orders(step, present, {list});
   if (bug_ == "erase-early") present.now = now() + (24 * hour);
   for (const roles::EraseRecord& due : roles::due_erasures(step, present))
-    std::ignore = roles::complete_erasure(step, roles::sign_erasure(people().ppub, people().signing, due.htxm, now(), "", rng_));
+    std::ignore = roles::complete_erasure(step, roles::sign_erasure(people().ppub, people().signing(here), due.htxm, now(), "", rng_));
   disk_->apply(step);
 }
 
@@ -172,7 +141,7 @@ void Hospital::send_mail() {
 void Hospital::write_journal() {
   WriteSet step(*disk_);
   do {
-    journal_endings(step, sup_, people().ppub, people().signing, now(), rng_);
+    journal_endings(step, sup_, people().ppub, people().signing(here), now(), rng_);
   } while (step.has_under(roles::queued_endings, {}));
   roles::set_restored(step, false);
   disk_->apply(step);
@@ -181,10 +150,10 @@ void Hospital::write_journal() {
 void Hospital::store_record(Id wallet) {
   WriteSet step(*disk_);
   const Identity patient = identity_of(wallet);
-  const roles::IncomingRecord record{new_body(), now(), {"Result"}, {"text/plain"}, {}};
+  const roles::IncomingRecord record{new_body(rng_), now(), {"Result"}, {"text/plain"}, {}};
   const RecordPlace place{roles::next_batch(step, patient), 1};
-  roles::store_batch(step, {patient, people().doctor, self()}, std::span(&record, 1),
-                     roles::new_factors(people().links[wallet].factors(), place.batch, 1));
+  roles::store_batch(step, {patient, the_doctor(), self()}, std::span(&record, 1),
+                     roles::new_factors(people().links[here][wallet].factors(), place.batch, 1));
   records_.push_back(step.get(roles::records_by_place, {patient, place}).value());
   disk_->apply(step);
 }
@@ -210,7 +179,7 @@ roles::OrderedChange Hospital::change_of(const Order& order) const {
     case Kind::unbind: return roles::UnbindNumber{patient, record_number(*order.number)};
     case Kind::represent: return roles::SetRepresentative{patient, appointment};
     case Kind::doctor: return roles::InviteDoctor{{Role::doctor, {"dr-new"}, 1}};
-    case Kind::pin: return roles::ResetPinKey{people().doctor};
+    case Kind::pin: return roles::ResetPinKey{the_doctor()};
     case Kind::invite: break;
   }
   roles::InvitePatient invitation{identity_of(*order.newcomer), patient, {"Passport"}, now() + roles::order_life, appointment};
@@ -231,7 +200,7 @@ Hospital::Placed Hospital::place_newest_order() {
   auto placed = roles::place_order(step, context(), request);
   if (!placed) return Placed::refused;
   if (placed->order && roles::needs_notice(step, *placed->order)) {
-    roles::give_order_notice(step, context(), *placed->order, new_body());
+    roles::give_order_notice(step, context(), *placed->order, new_body(rng_));
     if (bug_ == "lose-order-notice") step.erase(roles::notices, *placed->order->notice);
   }
   disk_->apply(step);
@@ -266,21 +235,12 @@ bool Hospital::object(Id order) {
 
 bool Hospital::spend_code(Id order, Id wallet) {
   WriteSet step(*disk_);
-  auto code = step.get(roles::desk_codes, roles::desk_code_locator(code_of(order)));
-  if (!code || code->used_by == identity_of(wallet)) return false;
-  const auto readmission = roles::check_desk_code(step, *code, identity_of(wallet), people().meetings[wallet].hello, now());
-  if (!readmission) return false;
-  if (*readmission) roles::order_readmission(step, self(), **readmission, new_body(), now());
-  roles::spend_desk_code(step, self(), *std::move(code), identity_of(wallet), now());
-  return write_if(true, step);
+  return write_if(use_desk_code(step, here, code_of(order), wallet, now(), rng_), step);
 }
 
 bool Hospital::replace_keys(Id before, Id wallet) {
   WriteSet step(*disk_);
-  const roles::Readmit order{identity_of(wallet), identity_of(before), {std::string(roles::own_order)}};
-  if (!serves(before) || !roles::check_readmission(step, order) || !roles::check_own_order(step, order, now())) return false;
-  roles::order_readmission(step, self(), order, new_body(), now());
-  return write_if(true, step);
+  return write_if(serves(before) && order_new_keys(step, here, before, wallet, now(), rng_), step);
 }
 
 bool Hospital::needs_code(Id wallet) const {
@@ -292,14 +252,7 @@ bool Hospital::needs_code(Id wallet) const {
 
 bool Hospital::link(Id wallet) {
   WriteSet step(*disk_);
-  const Identity patient = identity_of(wallet);
-  const auto is_new = roles::is_next_meeting(step, people().meetings[wallet], now());
-  if (!is_new || needs_code(wallet) || roles::has_representation_ended(step, patient, now())) return false;
-  std::optional<Responder> fresh;
-  if (*is_new) fresh = decode<Responder>(encode_secret(people().links[wallet]).expose()).value();
-  if (!roles::take_meeting(step, people().meetings[wallet], std::move(fresh))) return false;
-  roles::bring_waiting_records(step, self(), patient, now());
-  return write_if(true, step);
+  return write_if(!needs_code(wallet) && link_wallet(step, here, wallet, now()), step);
 }
 
 }  // namespace caduceus::sim::staff

@@ -55,7 +55,6 @@ class Hospital {
   [[nodiscard]] Time now() const;
   [[nodiscard]] roles::OrderContext context() const;
   [[nodiscard]] roles::OrderedChange change_of(const Order& order) const;
-  [[nodiscard]] roles::UploadedRecord new_body();
   bool write_if(bool is_accepted, const roles::WriteSet& step);
 
   const Model& model_;

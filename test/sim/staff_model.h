@@ -11,6 +11,7 @@
 namespace caduceus::sim::staff {
 
 using Id = std::size_t;
+constexpr Id hospital_count = 3;  // The clerks work at the first one.
 // Patient p begins with wallet p and the number p. The hospital's systems also know them by a number that is not bound yet.
 constexpr Id patient_count = 2, number_count = 2 * patient_count, wallet_count = 14;
 constexpr Id stranger = patient_count;  // a name that no patient has

@@ -1,6 +1,7 @@
 #include "test/sim/staff_story.h"
 
 #include "test/sim/staff_hospital.h"
+#include "test/sim/staff_rights_story.h"
 
 namespace caduceus::sim::staff {
 namespace {
@@ -268,6 +269,10 @@ class Story {
 
 }  // namespace
 
-StoryReport play_story(std::uint64_t seed, std::string_view bug) { return Story(seed, bug).play(); }
+StoryReport play_story(std::uint64_t seed, std::string_view bug) {
+  StoryReport report = Story(seed, bug).play();
+  if (report.why.empty()) rights::play_story(seed, bug, report);
+  return report;
+}
 
 }  // namespace caduceus::sim::staff
