@@ -4,7 +4,8 @@ caduceus_unit(simulators sim both_attackers.cpp both_cluster.cpp both_node.cpp b
   roles_backup.cpp roles_checker.cpp roles_cluster.cpp roles_custody.cpp roles_custody_checker.cpp roles_doctor.cpp roles_doctor_emergency.cpp
   roles_errand.cpp roles_hospital.cpp roles_hospital_disk.cpp roles_hospital_runtime.cpp roles_node.cpp roles_patient.cpp
   roles_patient_watch.cpp roles_vault.cpp roles_world.cpp)
-caduceus_unit(consent_model sim_consent consent_guesses.cpp consent_parties.cpp consent_secrets.cpp consent_story.cpp mail_story.cpp staff_hospital.cpp staff_story.cpp)
+caduceus_unit(consent_model sim_consent consent_guesses.cpp consent_parties.cpp consent_secrets.cpp consent_story.cpp mail_story.cpp staff_hospital.cpp staff_story.cpp
+  staff_network.cpp staff_rights_story.cpp)
 add_library(sim STATIC ${simulators} ${consent_model})
 target_link_libraries(sim PUBLIC sup med records doctor_roles patient_roles selfish memory_store sup_sim nlohmann_json::nlohmann_json caduceus_flags)
 target_include_directories(sim PUBLIC ${CMAKE_SOURCE_DIR})
@@ -227,6 +228,11 @@ injected_bug(staff forget-undo 3)
 injected_bug(staff bind-alone 1)
 injected_bug(staff rename-alone 2)
 injected_bug(staff revive-orders 20)
+injected_bug(staff readmit-without-withdrawal 13)
+injected_bug(staff believe-any-signer 8)
+injected_bug(staff ignore-licence-date 1)
+injected_bug(staff ignore-majority 1)
+injected_bug(staff never-resume 7)
 
 # An opening costs seconds, so a bug of the master secrets gets only the people that it needs.
 set(custody --custody --hospitals 4 --jobs 1)
