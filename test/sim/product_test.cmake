@@ -6,7 +6,7 @@ endif()
 # By the names of the plants, and of the simulator's classes. What finds nothing in the laboratory would find nothing anywhere.
 list(REMOVE_DUPLICATES PLANTS)
 string(REPLACE ";" "|" plants "${PLANTS}")
-set(names "(^|[^a-z_-])(${plants})($|[^a-z_-])")
+set(names "(^|[^a-z0-9_-])(${plants})($|[^a-z0-9_-])")
 set(classes "8caduceus3sim|StandIn(Committee|Key)|(Sup|Med|Both|Roles)Cluster|(Sup|Roles)Checker|(Counting|Real|Both|Roles|Sim)Ledger")
 foreach(words names classes)
   file(STRINGS ${CADUCEUS} found REGEX "${${words}}" LIMIT_COUNT 1)
