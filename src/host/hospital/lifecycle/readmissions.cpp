@@ -4,6 +4,15 @@
 #include "core/roles/hospital/state/name_changes.h"
 
 namespace caduceus {
+namespace {
+
+Checked<void> check_orderer(const roles::Readmit& order, const Identity& caller, bool is_own) {
+  if (is_own) return caller == order.before ? Checked<void>() : reject(Reject::caller_other);
+  // Only a code of the front desk gives records to another name, because one mistyped id would give them to a stranger.
+  return order.patient == order.before ? Checked<void>() : reject(Reject::readmission);
+}
+
+}  // namespace
 
 void RecordReadmissions::on(RecordCall call, roles::Readmit order) {
   const bool is_own = call.caller != context_.self();
@@ -14,9 +23,7 @@ void RecordReadmissions::on(RecordCall call, roles::Readmit order) {
     step.put(roles::wanted_records, order.patient, order.before);
     return context_.commit(call, step, roles::Done{});
   }
-  if (is_own && call.caller != order.before) return context_.refuse(call, Reject::caller_other);
-  // Only a code of the front desk gives records to another name, because one mistyped id would give them to a stranger.
-  if (!is_own && order.patient != order.before) return context_.refuse(call, Reject::readmission);
+  if (const auto checked = check_orderer(order, call.caller, is_own); !checked) return context_.refuse(call, checked.error());
   const Bytes about = about_patient(order.before);
   context_.run_exclusive(std::move(call), about, [this, is_own, order = std::move(order)](RecordCall mine) {
     const roles::WriteSet step = context_.step();

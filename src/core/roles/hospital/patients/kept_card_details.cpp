@@ -16,7 +16,7 @@ Checked<CardChoices> handle(const RequestContext& context, const KeepCardDetails
   for (const Identity& one : names) {
     if (!kept) kept = context.step.get(kept_card_choices, one);
   }
-  const CardChoices before = kept.value_or(CardChoices{});
+  CardChoices before = kept.value_or(CardChoices{});
   if (!request.choices || *request.choices == before) return before;
   for (const Identity& one : names) context.step.erase(kept_card_choices, one);
   if (!request.choices->prints_nothing()) context.step.put(kept_card_choices, names.front(), *request.choices);
