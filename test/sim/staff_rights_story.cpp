@@ -172,7 +172,7 @@ class Story {
     model_.wallets[w].first = old.first;
     for (Id h = 0; h < hospital_count; ++h) {
       if (old.at.at(h).is_moved || one_in(4) || !network_.replace_keys(h, *before, w)) continue;
-      log("replace keys" + field("hospital", h) + field("before", *before) + field("wallet", w));
+      log("replace keys" + field("hospital", h) + field("before", before) + field("wallet", w));
       model_.wallets[*before].successor = w;
       model_.move({h, *before, w, true}, false);
       visit(h, w);
@@ -187,7 +187,7 @@ class Story {
     const bool is_mistake = !until && one_in(2);
     if (!w || !network_.represent(h, *w, until, is_mistake)) return;
     const std::string what = is_mistake ? "withdraw" : "end";
-    log((until ? "appoint" : what) + field("hospital", h) + field("wallet", *w) + (until == never ? "" : field("until", until)));
+    log((until ? "appoint" : what) + field("hospital", h) + field("wallet", w) + (until == never ? "" : field("until", until)));
     model_.decide(h, *w, until ? std::optional(model_.now) : std::nullopt, until.value_or(is_mistake ? never : model_.now));
   }
 
@@ -243,7 +243,7 @@ class Story {
     const auto w = patient_at(h);
     if (!w || !network_.entry(h, *w).is_served || !model_.may_practise(d)) return;
     model_.consents.push_back({*w, h, d, any_term() + longest_term});
-    log("consent" + field("hospital", h) + field("wallet", *w) + field("doctor", d) + field("until", model_.consents.back().until));
+    log("consent" + field("hospital", h) + field("wallet", w) + field("doctor", d) + field("until", model_.consents.back().until));
     network_.give_newest_consent();
     sync_as(d, std::nullopt);
   }
