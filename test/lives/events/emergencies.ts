@@ -146,7 +146,7 @@ export const emergencyEvents: Events = {
   cardDetails: {
     weight: 1.2,
     choices: (family, person) =>
-      when(canPrepare(family, person) && person.hasCard && !person.contact && !family.truth.down, () => [
+      when(canPrepare(family, person) && person.hasCard && !person.contact, () => [
         choice({}, async () => {
           const contact = `Sam, 555 01${family.step}`;
           await family.app(person).do('patient emergency-set-details', { allergies: 'on', contact });
