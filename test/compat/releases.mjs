@@ -115,12 +115,12 @@ export async function waitUntilCaughtUp(net, name) {
 }
 
 /**
- * Stops all hospitals and miners, and then starts them with the program of `net`.
+ * Stops all hospitals, miners and an authority that is still in use, and then starts them with the program of `net`.
  * @param {import('../../tools/devnet/world.mjs').Devnet} net
  */
 export async function upgradeTogether(net) {
-  const nodes = [...hospitals, ...net.miners];
-  for (const name of nodes) await net.daemon(name).stop();
-  for (const name of nodes) await net.start(name);
+  for (const name of net.servers) await net.daemon(name).stop();
+  await net.startAuthority();
+  for (const name of [...hospitals, ...net.miners]) await net.start(name);
   for (const name of hospitals) await waitUntilCaughtUp(net, name);
 }
