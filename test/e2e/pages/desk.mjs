@@ -125,7 +125,7 @@ async function dismiss(clerk) {
   await clerk.look();
   await clerk.press('Dismiss');
   await clerk.confirm('Dismiss');
-  await clerk.sees('Dismissed, until');
+  await clerk.sees('Dismissed');
   await clerk.press('Reinstate');
   await clerk.confirm('Reinstate');
   await clerk.sees('Works here, with a licence until');

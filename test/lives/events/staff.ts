@@ -162,6 +162,9 @@ export const staffEvents: Events = {
             const held = await agent.try('doctor held', checkIn(family, person));
             family.expectRefusal(held, 'a doctor without standing has listed held results', about);
             family.expectRefusal(await agent.try('doctor sync', {}), 'a doctor without standing has collected their mail', about);
+            const { doctors } = await family.operator(doctor.hospital).do('hospital doctors', {});
+            if (doctors.find(({ name }) => name === family.accountOf(doctor))?.revoked !== doctor.isDismissed)
+              family.violations.push({ rule: 'disagreement', what: 'the list of doctors is wrong about a dismissal', ...about });
           }),
         ),
   },

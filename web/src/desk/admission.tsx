@@ -171,6 +171,7 @@ export function HandOver({ of, name, next }: HandOverInput) {
       title={say("invitation_for", { name })}
       lead={say("works_once", { time: formatTime(of.expires), name: of.representative?.name ?? name })}
     >
+      {of.order && <p>{of.order.sentence}</p>}
       {of.order && <OrderStatus of={of.order} />}
       <div class="invitation">
         <Guard instead={<Notice>{say("no_qr")}</Notice>}>

@@ -68,7 +68,6 @@ function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
   const mayChange = useMay("renew");
   const resetPin = useMay("reset-pin") && of.state === "in_force" && <Button onPress={() => ask("reset-pin")}>{say("reset_pin")}</Button>;
   const isInvited = useReport("invitations", {}).report?.invitations.some((one) => one.identity === of.doctor);
-  const end = formatDate(of.state === "revoked" ? (of.revoked_until ?? of.expires) : of.expires);
   return (
     <Card
       title={<bdi>{doctorName(of.doctor)}</bdi>}
@@ -77,14 +76,14 @@ function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
         mayChange ? (
           <>
             <DoctorProfileButton doctor={of.doctor} />
-            {of.state !== "revoked" && <Button onPress={() => ask("renew")}>{say("renew")}</Button>}
+            {!of.revoked_until && <Button onPress={() => ask("renew")}>{say("renew")}</Button>}
             {resetPin}
             {of.state === "in_force" && (
               <Button kind="danger" onPress={() => ask("revoke")}>
                 {say("revoke")}
               </Button>
             )}
-            {of.state === "revoked" && <Button onPress={() => ask("reinstate")}>{say("reinstate")}</Button>}
+            {of.revoked_until && <Button onPress={() => ask("reinstate")}>{say("reinstate")}</Button>}
           </>
         ) : (
           resetPin
@@ -92,7 +91,7 @@ function DoctorCard({ of, ask }: { of: Doctor; ask: (what: Change) => void }) {
       }
     >
       {doctorSpeciality(of.doctor) && <p dir="auto">{doctorSpeciality(of.doctor)}</p>}
-      <p>{isInvited && of.state === "in_force" ? say("only_invited") : say(of.state, { end })}</p>
+      <p>{isInvited && of.state === "in_force" ? say("only_invited") : say(of.state, { end: formatDate(of.expires) })}</p>
       <Details summary={sayCommon("technical_details")}>
         <code>{of.name}</code>
       </Details>
@@ -112,6 +111,7 @@ function Confirm({ what, doctor, close }: { what: Change; doctor: Doctor; close:
   return (
     <Dialog title={say(title, { name: doctorName(doctor.doctor) })} onClose={() => close(false)}>
       <ChangeForm send={say(send)} kind={what === "revoke" ? "danger" : "main"} onSend={() => call(what, { doctor: doctor.doctor })} onDone={() => close(true)}>
+        {what === "renew" && doctor.revoked && <Notice tone="warning">{say("renew_reinstates")}</Notice>}
         <p>{say(why)}</p>
       </ChangeForm>
     </Dialog>

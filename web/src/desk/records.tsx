@@ -123,7 +123,7 @@ function Title({ of }: { of: KeptRecord }) {
 
 function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people: People; erase: (record: KeptRecord) => void }) {
   const mayChange = useMay("erase");
-  const mayErase = (one: KeptRecord) => !one.erased && !one.hidden;
+  const mayErase = (one: KeptRecord) => !one.erased && !one.hidden && plainName(one.doctor) !== "desk";
   const eraser = (one: KeptRecord) =>
     mayErase(one) && (
       <button type="button" class="plain" aria-label={say("erase_this", { title: titleOf(one) })} onClick={() => erase(one)}>

@@ -139,7 +139,7 @@ export const { say, tell, table } = wordsOf({
   find_doctor: ["Find a doctor", "查找医生"],
   in_force: ["Works here, with a licence until {end}", "在职，工作证有效期至 {end}"],
   expired: ["The licence ended on {end}", "工作证已于 {end} 到期"],
-  revoked: ["Dismissed, until {end}", "已停职，至 {end}"],
+  revoked: ["Dismissed", "已停职"],
   revoke: ["Dismiss", "停职"],
   revoke_title: ["Dismiss {name}?", "停止 {name} 的工作？"],
   revoke_why: [
@@ -151,6 +151,7 @@ export const { say, tell, table } = wordsOf({
   reinstate_why: ["Consent that has not ended works again at once.", "患者给予且尚未到期的授权将立即恢复。"],
   renew: ["Renew licence", "续期"],
   renew_title: ["Renew the licence of {name}?", "为 {name} 的工作证续期？"],
+  renew_reinstates: ["This doctor was dismissed. A new licence lets them work here again.", "该医生已被停职。签发新的工作证后，该医生将恢复在本院工作。"],
   renew_why: ["The new licence is valid for a year from today. The doctor's app collects it by itself.", "新工作证自今日起一年内有效，医生的应用会自动领取。"],
   reset_pin: ["New PIN", "重置 PIN"],
   reset_pin_title: ["Let {name} choose another PIN?", "允许 {name} 重新设置 PIN？"],
@@ -242,7 +243,7 @@ export const { say, tell, table } = wordsOf({
 
   // A registered patient's invitation.
   pick_registered: ["Already registered? Choose the patient", "已登记过？请选择患者"],
-  readmit_why: ["The app that uses this code gets all of the patient's records here. If it had lost access, earlier consents end and emergency access must be set up again. An app that still works keeps both.", "使用此邀请码的应用将取得该患者在本院的全部病历。如属恢复访问，此前的授权将失效，紧急访问也须重新设置。应用如仍可正常使用，这两项均保留。"],
+  readmit_why: ["The app that uses this code gets all of the patient's records here. If it had lost access, earlier consents and links end, other devices are signed out, and the patient needs a new emergency card and a new recovery code. An app that still works keeps all of these.", "使用此邀请码的应用将取得该患者在本院的全部病历。如属恢复访问，此前的授权和链接将失效，其他设备将退出登录，患者还需要新的急救卡和新的恢复码。应用如仍可正常使用，以上各项均保留。"],
   readmit_of: ["Invite {name} again", "重新邀请 {name}"],
   proof: ["How did you check their identity, and what happened?", "如何确认身份？发生了什么？"],
   proof_hint: ["The patient reads it, too: “passport shown; phone stolen”.", "患者也会看到，例如“已出示护照，手机被盗”。"],

@@ -163,6 +163,24 @@ void publish_licences(const HospitalFolder& folder, const MemberSecrets& hospita
         {done.error()}));
 }
 
+std::optional<std::map<Identity, Time>> published_doctors(Desk& desk) {
+  const auto committees = desk.check_node().and_then([&] { return desk.committees(); });
+  if (!committees) return std::nullopt;
+  roles::AskDirectories only_own;
+  for (const Seat& seat : committees->newest().seats) {
+    if (seat.hospital != desk.self()) only_own.held.items.emplace_back(seat.hospital, Time(UINT64_MAX));
+  }
+  const auto answer = desk.ask(only_own);
+  if (!answer) return std::nullopt;
+  for (const roles::SignedDirectory& one : answer->newer.items) {
+    if (one.directory.hospital != desk.self()) continue;
+    std::map<Identity, Time> listed;
+    for (const roles::ListedDoctor& entry : one.directory.doctors.items) listed.emplace(entry.doctor, entry.licensed_until);
+    return listed;
+  }
+  return std::nullopt;
+}
+
 void add_hospital_directory(std::vector<Operation<Desk>>& table) {
   table.push_back(directory_operation("hospital directory --dir h1", desks_directory).open_to(LeastRole::any_staff));
   table.push_back(operation(Effect::writes, "profile", "Publish or replace the hospital's name, address and telephone number"_t,

@@ -26,4 +26,7 @@ struct DoctorProfileInput {
 void publish_licences(const HospitalFolder& folder, const MemberSecrets& hospital, const Identity& doctor, const DoctorProfileInput& given,
                       std::vector<Message>& troubles);
 
+// Returns ListedDoctor::licensed_until for each doctor in the hospital's own directory, or nothing if its node gives none.
+[[nodiscard]] std::optional<std::map<Identity, Time>> published_doctors(Desk& desk);
+
 }  // namespace caduceus

@@ -1,8 +1,6 @@
 // caduceus hospital hire, doctors, revoke, reinstate, reset-pin: who works for the hospital (docs/protocol.md §8), and lets a
 // doctor choose another PIN (R23).
 
-#include <set>
-
 #include "client/consortium/member.h"
 #include "client/hospital/people/hospital_directory.h"
 #include "client/hospital/people/kept_licences.h"
@@ -292,42 +290,21 @@ Result<Reported<DoctorRevocationOutput>> reinstate(Desk& desk, const LicenceInpu
 
 // Adds a doctor to the list for programs, and to the lines for people.
 void list_doctor(const Desk& desk, const Identity& doctor, const DoctorsLicences& licences, const std::optional<RevocationEntry>& revoked,
-                 std::vector<LicensedDoctorRow>& all, std::vector<std::vector<std::string>>& rows) {
+                 bool is_dismissed, std::vector<LicensedDoctorRow>& all, std::vector<std::vector<std::string>>& rows) {
   const Time ends = last_of(licences).licence.expires, now = wall_clock();
   std::vector<unsigned> devices;
   for (const auto& [device, licence] : licences) {
     if (licence.licence.expires > now) devices.push_back(device);
   }
   const bool is_over = ends <= now;
-  all.push_back({to_string(doctor), plain_name(doctor), ends, std::move(devices), revoked.has_value()});
+  // SUP forgets a revocation when the licence ends, and the directory does not.
+  all.push_back({to_string(doctor), plain_name(doctor), ends, std::move(devices), revoked || (is_over && is_dismissed)});
   if (is_over) all.back().state = "expired";
-  if (revoked) {
-    all.back().state = "revoked";
-    all.back().revoked_until = revoked->expires;
-  }
-  rows.push_back({plain_name(doctor), desk.say(revoked   ? "revoked until {0}"_t
-                                               : is_over ? "licence ended {0}"_t
-                                                         : "licence until {0}"_t,
-                                               {to_text(revoked ? revoked->expires : ends)})});
-}
-
-// Returns the doctors in the hospital's directory, or nothing if its node gives none.
-std::optional<std::set<Identity>> published_doctors(Desk& desk) {
-  const auto committees = desk.check_node().and_then([&] { return desk.committees(); });
-  if (!committees) return std::nullopt;
-  roles::AskDirectories only_own;
-  for (const Seat& seat : committees->newest().seats) {
-    if (seat.hospital != desk.self()) only_own.held.items.emplace_back(seat.hospital, Time(UINT64_MAX));
-  }
-  const auto answer = desk.ask(only_own);
-  if (!answer) return std::nullopt;
-  for (const roles::SignedDirectory& one : answer->newer.items) {
-    if (one.directory.hospital != desk.self()) continue;
-    std::set<Identity> listed;
-    for (const roles::ListedDoctor& entry : one.directory.doctors.items) listed.insert(entry.doctor);
-    return listed;
-  }
-  return std::nullopt;
+  if (all.back().revoked) all.back().state = "revoked";
+  if (revoked) all.back().revoked_until = revoked->expires;
+  const Wording ended = is_dismissed ? "dismissed, and the licence ended {0}"_t : "licence ended {0}"_t;
+  rows.push_back({plain_name(doctor), revoked ? desk.say("revoked until {0}"_t, {to_text(revoked->expires)})
+                                              : desk.say(is_over ? ended : "licence until {0}"_t, {to_text(ends)})});
 }
 
 Result<Reported<LicensedDoctorsOutput>> doctors(Desk& desk, const SupInput& input) {
@@ -347,7 +324,8 @@ Result<Reported<LicensedDoctorsOutput>> doctors(Desk& desk, const SupInput& inpu
     for (std::span<const Identity> rest = names; !rest.empty(); rest = rest.subspan(std::min(at_once, rest.size()))) {
       const auto some = rest.first(std::min(at_once, rest.size()));
       TRY(const auto entries, see_list(desk, list.sup, some, Height(0)));
-      for (std::size_t i = 0; i < some.size(); ++i) list_doctor(desk, some[i], kept.doctors.at(some[i]), entries[i], all, rows);
+      for (std::size_t i = 0; i < some.size(); ++i)
+        list_doctor(desk, some[i], kept.doctors.at(some[i]), entries[i], published && published->at(some[i]) == Time(), all, rows);
     }
   }
   Reported report(LicensedDoctorsOutput{std::move(all)});

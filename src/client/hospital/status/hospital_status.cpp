@@ -10,6 +10,7 @@
 #include "client/hospital/members/peer_progress.h"
 #include "client/hospital/members/peer_versions.h"
 #include "client/hospital/members/seat_changes.h"
+#include "client/hospital/people/hospital_directory.h"
 #include "client/hospital/session/desk.h"
 #include "client/hospital/session/lost_periods.h"
 #include "client/hospital/session/own_node.h"
@@ -232,7 +233,7 @@ void add_node_figures(const Desk& desk, const roles::RecordStatus& node, Reporte
                           node.publishes_again, node.votes_again, node.is_another_seen};
   const auto line = [&](Wording label, ShownValue value) { report.say(desk.say(label), std::move(value)); };
   line("patients"_t, node.patients);
-  line("records"_t, node.records);
+  line("stored records and notices"_t, node.records);
   line("total bytes"_t, node.bytes);
   line("of these not final on MED"_t, node.unpublished);
   line("messages waiting"_t, node.letters);
@@ -336,11 +337,19 @@ void add_erasure_warning(Desk& desk, std::vector<Message>& warnings) {
       {records}));
 }
 
+// Returns the licences that will need a renewal, which those of dismissed doctors and of cancelled invitations do not.
+KeptLicences licences_of_staff(Desk& desk) {
+  KeptLicences kept = kept_licences(desk.folder().licences(), desk.self());
+  if (const auto published = published_doctors(desk))
+    std::erase_if(kept.doctors, [&](const auto& one) { return !published->contains(one.first) || published->at(one.first) == Time(); });
+  return kept;
+}
+
 Result<Reported<HospitalStatus>> status(Desk& desk, const NoInput& /*input*/) {
   TRY(const auto node, desk.ask(roles::AskRecordStatus{}));
   TRY(const HospitalConfig config, desk.folder().config());
   const BackupDisks disks(desk.folder().path());
-  HospitalState state{wall_clock(), node, kept_licences(desk.folder().licences(), desk.self()), disks.last()};
+  HospitalState state{wall_clock(), node, licences_of_staff(desk), disks.last()};
   state.backup_space = disks.least_space(config.journal_directory());
   state.main_backup = disks.main();
   if (const auto newest = disks.newest()) state.newest_backup = newest->backup;
