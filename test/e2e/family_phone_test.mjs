@@ -113,6 +113,27 @@ async function theNewCodeBringsBackBoth({ wrong, keep }) {
   await tablet.recover(tab.code);
   await switchTo(tablet, child);
   await seesRecords(tablet, 'School check');
+  tab = tablet;
 }
 
-await runSteps(net, [threePeople, changePassword, oneCodeAndOneConfirmation, theOldPhoneIsOut, theNewCodeBringsBackBoth]);
+// The parent has never seen the code that the child got at the sign-out.
+async function aRemovedChildComesBack() {
+  await tab.account('devices');
+  await tab.press(`Remove ${child} from this device`);
+  await tab.confirm('Yes, remove');
+  await tab.unlock();
+  await tab.sees(`your own code no longer brings back the records of ${child}`);
+  const code = await tab.confirmCode();
+  assert.notEqual(code, codes[child]);
+  await recoverOnComputer(net, 'removed-child', code);
+  assert.equal((await net.of('removed-child', 'patient', 'status')).name, child);
+}
+
+await runSteps(net, [
+  threePeople,
+  changePassword,
+  oneCodeAndOneConfirmation,
+  theOldPhoneIsOut,
+  theNewCodeBringsBackBoth,
+  aRemovedChildComesBack,
+]);

@@ -96,6 +96,9 @@ async function movedNumber(colin, mei, other) {
   const holder = async () => (await operator('numbers', '--number', number)).patients[0]?.patient;
   const removal = await colin('unbind-number', { patient: ben, number });
   await assert.rejects(colin('bind-number', { patient: other, number }), /belongs to Ben Ortiz/);
+  const misspelt = await colin('invite', { role: 'patient', 'known-as': 'Ben Ortis', born: '1964-02-11', number: ['4712'], yes: true });
+  assert.match(misspelt.order.sentence, /^Check first: the registered patient Ben Ortiz /);
+  await colin('cancel-invitation', { identity: misspelt.identity });
   await isMailed('ben');
   assert.equal(await holder(), ben);
   await operator('approve', '--order', removal.order.order);
@@ -138,9 +141,12 @@ async function doctors(colin, mei) {
   assert.deepEqual((await mei('orders')).orders, []);
   await net.of('locum', 'doctor', 'sync');
 
-  const invite = () => operator('invite', '--role', 'doctor', '--name', 'nobody.h1');
+  const invite = () => operator('invite', '--role', 'doctor', '--name', 'nobody.h1', '--days', '20');
   const cancelled = await invite();
+  const endsSoon = async () => (await operator('status')).ending_licences.some((one) => one.doctor === cancelled.identity);
+  assert(await endsSoon());
   await mei('cancel-invitation', { identity: cancelled.identity });
+  assert(!(await endsSoon()), 'the licence of a cancelled invitation needs no renewal');
   const renewed = await invite();
   await assert.rejects(net.of('thief', 'doctor', 'start', cancelled.invitation, '--lang', 'en'), /cancelled/);
   await net.of('somebody', 'doctor', 'start', renewed.invitation);
@@ -153,6 +159,6 @@ await runAndReset(net, async () => {
   const ben = await movedNumber(colin, mei, ann);
   await representative(colin, mei, ben);
   await doctors(colin, mei);
-  await assert.rejects(operator('readmit', '--patient', ben, '--before', ann, '--reason', 'passport'), /--before/);
+  await assert.rejects(operator('readmit', '--patient', ben, '--before', ann, '--reason', 'passport'), /unknown option --before/);
   await net.down();
 }).finally(mail.stop);

@@ -128,6 +128,7 @@ async function anEndStaysEnded() {
   assert.equal(await representativeIn('eva'), null);
   for (const hospital of ['h1', 'h2'])
     await assert.rejects(net.of(hospital, 'hospital', 'represent', '--patient', patient, '--end'), /representation_none/);
+  await app('eva', 'leave', '--hospital', 'h2', '--yes');
 }
 
 async function anotherHospitalsMistake() {

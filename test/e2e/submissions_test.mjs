@@ -226,6 +226,8 @@ async function photosOnThePhone() {
   await look(tab, 'withdraw');
   await tab.confirm('Withdraw and erase');
   await tab.seesNoMore('Withdraw this document');
+  await tab.sees('Erased');
+  await tab.seesNoMore('by the hospital');
   await look(tab, 'withdrawn');
   assert.deepEqual(await stored('Rash'), []);
 }

@@ -69,6 +69,8 @@ export const fixedFaults: Record<string, string> = {
     'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; signOutOthers from=phone',
   'The audit log keeps its titles when a front desk restores access.':
     'join; feed via=put kind=allergy label=none; consent to=staff-h2 follows=yes; restoreAccess',
+  "The officer's search has the reads from before a new printed card.":
+    'join who=elder; feed who=elder via=put kind=allergy label=none; emergency who=elder by=staff-h4; newPrintedCard who=elder',
   'The export for a parent omits a confidential read from before new keys.': `join who=child;
     write who=child by=staff-h1 kind=note label=sensitive; firstCard who=child; emergency who=child by=staff-h4; restoreAccess who=child`,
 
@@ -90,6 +92,8 @@ export const fixedFaults: Record<string, string> = {
   // Orders at the front desk
   "An operator's erasure can be undone.": 'join; feed via=put kind=allergy label=none; erase by=operator; undoErasure',
   'An erasure that waits for approval outlasts a corrected name.': 'join; feed via=put kind=allergy label=none; erase by=clerk; rename',
+  'An erasure that waits for approval outlasts new keys.':
+    'join; feed via=put kind=allergy label=none; erase by=clerk; restoreAccess; approveErasure',
   'A registered patient is not invited as a new one without a confirmation.': 'join; inviteTwice',
 
   // What a wallet keeps

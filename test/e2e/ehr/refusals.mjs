@@ -185,6 +185,10 @@ export async function linksEnd(net) {
   await hasEnded(reader);
 
   await link();
+  // A link outlasts a mistyped setting, and a start without single sign-on.
+  await net.restartWith({ 'single-sign-on': 'yes', 'oidc-client-id': 'mistyped' });
+  await net.restartWith({});
+  await net.restartWith({ 'single-sign-on': 'yes' });
   reader = await readerOf(net);
   await net.desk('revoke', '--doctor', 'dr-lee.h1');
   await hasEnded(reader, 'no longer has access');
