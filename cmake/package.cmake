@@ -13,8 +13,9 @@ install(FILES packaging/sysusers.conf DESTINATION lib/sysusers.d RENAME caduceus
 file(GLOB documents CONFIGURE_DEPENDS README*.md CHANGELOG.md)
 file(GLOB_RECURSE manual CONFIGURE_DEPENDS docs/*)
 add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/installed_docs/copyright
-  COMMAND ${NODE} ${packaging}/collect_docs.mjs ${CMAKE_BINARY_DIR}/installed_docs
-  DEPENDS ${packaging}/collect_docs.mjs ${packaging}/debian/copyright ${packaging}/nginx.conf ${documents} ${manual} VERBATIM)
+  COMMAND ${NODE} ${packaging}/collect_docs.mjs ${CMAKE_BINARY_DIR}/installed_docs $<TARGET_FILE:caduceus>
+  DEPENDS ${packaging}/collect_docs.mjs ${packaging}/debian/copyright ${packaging}/nginx.conf ${documents} ${manual}
+          caduceus ${CMAKE_SOURCE_DIR}/tools/request_table.mjs VERBATIM)
 install(DIRECTORY ${CMAKE_BINARY_DIR}/installed_docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
 find_program(GZIP gzip REQUIRED)
 set(texts caduceus.1.gz changelog.gz installed_docs/copyright)

@@ -1,11 +1,13 @@
 // Copies the READMEs, the changelog and docs/ into one folder, as the package installs them, and adapts their links to it.
-//   node collect_docs.mjs OUT
+// It adds the two pages that the repository does not have: PROGRAM prints the command reference, and a script the table of requests.
+//   node collect_docs.mjs OUT PROGRAM
+import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-const out = process.argv[2];
+const [out, program] = process.argv.slice(2);
 const filesIn = (folder) =>
   readdirSync(join(root, folder), { withFileTypes: true }).flatMap((one) =>
     one.isDirectory() ? filesIn(`${folder}/${one.name}`) : [`${folder}/${one.name}`],
@@ -18,6 +20,22 @@ const installedAs = new Map([
   ["LICENSE", "copyright"],
 ]);
 
+const outputOf = (command, ...args) => execFileSync(command, args, { maxBuffer: Infinity });
+// In the repository, a link to a generated page leads to its `entry` on the contents page, which says how to print the page.
+const generated = [
+  {
+    entry: "docs/README.md#command-reference",
+    page: "docs/reference/command-reference.md",
+    text: outputOf(program, "manual", "--markdown"),
+  },
+  {
+    entry: "docs/README.md#requests",
+    page: "docs/reference/requests.md",
+    text: outputOf(process.execPath, join(root, "tools/request_table.mjs")),
+  },
+];
+for (const { entry, page } of generated) installedAs.set(entry, page);
+
 // A link to a file that only the source tree has becomes plain text.
 function withInstalledLinks(source, text) {
   const installed = (path) => {
@@ -25,9 +43,10 @@ function withInstalledLinks(source, text) {
     return target && relative(dirname(installedAs.get(source)), target);
   };
   return text
-    .replace(/\[([^[\]]*)\]\(([^):#]+)(#[^)]*)?\)/g, (_link, label, path, heading = "") =>
-      installed(path) ? `[${label}](${installed(path)}${heading})` : label,
-    )
+    .replace(/\[([^[\]]*)\]\(([^):#]+)(#[^)]*)?\)/g, (_link, label, path, heading = "") => {
+      const target = installed(path + heading) ?? (installed(path) && installed(path) + heading);
+      return target ? `[${label}](${target})` : label;
+    })
     .replace(/(?<=src=")[^":]+(?=")/g, (path) => installed(path) ?? path);
 }
 
@@ -38,3 +57,4 @@ for (const source of [...atTop, ...manual]) {
   mkdirSync(dirname(target), { recursive: true });
   writeFileSync(target, source.endsWith(".md") ? withInstalledLinks(source, String(bytes)) : bytes);
 }
+for (const { page, text } of generated) writeFileSync(join(out, page), text);

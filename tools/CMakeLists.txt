@@ -9,7 +9,6 @@ caduceus_check(house.citations_can_fail COMMAND ${NODE} ${here}/citation_check.m
 caduceus_check(house.paths COMMAND ${NODE} ${here}/path_check.mjs)
 caduceus_check(house.paths_can_fail COMMAND ${NODE} ${here}/path_check.mjs --self-test)
 caduceus_check(house.evaluation COMMAND ${NODE} ${here}/evaluation.mjs --check)
-caduceus_check(house.request_table COMMAND ${NODE} ${here}/request_table.mjs --check)
 caduceus_check(house.catalogue COMMAND ${NODE} --test ${here}/catalogue.test.mjs)
 caduceus_check(house.tidy_list COMMAND ${NODE} --test ${here}/tidy.test.mjs)
 caduceus_check(house.compile_alone COMMAND ${NODE} --test ${here}/compile_alone.test.mjs)

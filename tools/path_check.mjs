@@ -8,6 +8,8 @@ import { fileURLToPath } from 'node:url';
 
 const unread = new Set(['build', 'node_modules', '.git', '.devnet', '.demo']);
 const plants = /^tools\/\w+_check\.mjs$/;  // what is not there, to see it found
+// Only the package has these pages (packaging/collect_docs.mjs). A text may name them, but a link to one would be dead in the repository.
+const generated = ['docs/reference/command-reference.md', 'docs/reference/requests.md'];
 const isText = (path) => /(\.(h|cpp|mjs|js|ts|json|md|pml|txt|cmake|sh|py|supp|service|1)|^dev|\/[^.]+)$/.test(path) && !plants.test(path);
 
 // From the root, or from src as #include has it. NAME, X and * stand for anything, {a,b} for either.
@@ -32,7 +34,7 @@ function patterns(name) {
 function check(texts, paths) {
   const there = new Set(paths), found = [];
   for (const path of paths) for (let up = dirname(path); up !== '.'; up = dirname(up)) there.add(up);
-  const exists = (name) => name.includes('node_modules') || there.has(name)
+  const exists = (name) => name.includes('node_modules') || there.has(name) || generated.includes(name)
     || patterns(name).every((pattern) => [...there].some((path) => pattern.test(path)));
   // citation_check.mjs finds the protocol's headings, which lie in several pages.
   const manual = paths.filter((path) => path.startsWith('docs/') && path !== 'docs/protocol.md');
@@ -49,7 +51,7 @@ function check(texts, paths) {
       if (!exists(name) && !exists(`src/${name}`)) say(index, `there is no ${name}`);
     }
     for (const { 0: name, index } of text.matchAll(page)) {
-      if (!paths.some((one) => posix.basename(one) === name)) say(index, `there is no ${name}`);
+      if (![...paths, ...generated].some((one) => posix.basename(one) === name)) say(index, `there is no ${name}`);
     }
     for (const { 1: name, 2: title, index } of text.matchAll(heading)) {
       const target = texts.get(pages.get(name));
@@ -80,11 +82,13 @@ function selfTest() {
     ['a heading', '// docs/formats.md, "Letters"', 'has no "Letters"'],
     ['a heading after a link', 'see [formats.md](docs/formats.md), "Letters"', 'has no "Letters"'],
     ['a link', '[a](docs/gone.md)', 'no docs/gone.md', 'no docs/gone.md'],
+    ['a link to a generated page', '[a](docs/reference/requests.md)', 'no docs/reference/requests.md'],
     ['a picture', '<img src="gone.webp" alt="">', 'no gone.webp'],
     ['an anchor', '[a](docs/formats.md#price)', 'has no #price'],
     ['names that differ by case', '', 'by case alone', { 'docs/Formats.md': '' }],
     ['good: files, folders, includes', '// src/a.h, core/sup/b.{h,cpp}; src/core/sup/. src/*/sup/NAME.h src/**/b.h'],
     ['good: headings and anchors', 'docs/formats.md, "Frames"; [a](docs/formats.md#cost) [b](docs/formats.md#formats)'],
+    ['good: the name of a generated page', '// docs/reference/requests.md, or requests.md'],
     ["good: others' paths", '/usr/src/x.h build/release/test/x $DIR/docs/x https://a.b/docs/x.md'],
   ];
   const wrong = cases.filter(([, text, ...expected]) => {

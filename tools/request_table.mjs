@@ -1,10 +1,9 @@
-// Writes docs/reference/requests.md from the list of requests and the comments on their types.
-//   node tools/request_table.mjs           writes the page, as ./dev types does
-//   node tools/request_table.mjs --check   fails if the page is out of date
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+// Prints the table of requests as Markdown, from the list of requests and the comments on their types. Every build runs this script for
+// the package's docs/reference/requests.md, so a request whose type has no comment fails the build.
+//   node tools/request_table.mjs
+import { readdirSync, readFileSync } from 'node:fs';
 
 const folder = new URL('../src/core/roles/messages/', import.meta.url);
-const page = new URL('../docs/reference/requests.md', import.meta.url);
 const read = (/** @type {string} */ name) => readFileSync(new URL(name, folder), 'utf8');
 const list = read('request_list.h');
 const headers = ['./', '../']
@@ -57,8 +56,8 @@ const tables = [...list.matchAll(/^ {2}(?:\/\* (\w+) \*\/|X\((.+)\))/gm)].map(([
 
 const text = `# Who may send what to a hospital
 
-This page lists every request that a hospital serves to a caller with a certificate. \`./dev types\` generates it from
-\`src/core/roles/messages/request_list.h\`, which the hospital enforces, so edit that file instead.
+This page lists every request that a hospital serves to a caller with a certificate. It is generated from
+\`src/core/roles/messages/request_list.h\`, which the hospital enforces.
 
 A hospital first checks that the caller's key is genuine ([protocol](../protocol.md), R28), and refuses every sender whom the request's row does
 not name. Being named is necessary, but not sufficient: the request's handler then checks what depends on its content, such as a licence, a
@@ -84,9 +83,4 @@ and keyslots, grants, case numbers and the rows of a patient's devices are not s
 ${tables.join('\n')}
 `;
 
-if (process.argv[2] !== '--check') {
-  writeFileSync(page, text);
-} else if (readFileSync(page, 'utf8') !== text) {
-  console.error('docs/reference/requests.md does not match the list of requests. Run ./dev types.');
-  process.exitCode = 1;
-}
+process.stdout.write(text);

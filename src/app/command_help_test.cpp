@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 
 #include <CLI/CLI.hpp>
-#include <fstream>
 #include <regex>
 
 #include "app/command_line.h"
@@ -129,12 +128,6 @@ TEST(help, uses_the_standard_terms) {
 TEST(help, gives_ranges_and_defaults_in_words_whatever_else_was_typed) {
   EXPECT_NE(printed_help("patient serve --every 77").find("(1 to 86400; default: 5)"), std::string::npos);
   EXPECT_NE(printed_help("patient serve --lang zh").find("（1 至 86400；默认：5）"), std::string::npos);
-}
-
-TEST(help, is_the_source_of_the_command_reference) {
-  std::ifstream page(checkout_path("docs/reference/command-reference.md"));
-  const std::string committed((std::istreambuf_iterator<char>(page)), {});
-  EXPECT_TRUE(committed == reference_of(all_commands())) << "Stale. Run: caduceus manual --markdown >docs/reference/command-reference.md";
 }
 
 }  // namespace

@@ -302,7 +302,6 @@ std::string reference_of(const Command& program) {
     if (leaf.second->output != nullptr) outputs.add(*leaf.second->output);
   }
   return "# Command reference\n\n"
-         "<!-- Generated: caduceus manual --markdown >docs/reference/command-reference.md -->\n\n"
          "This page lists every command with its usage, an example and its options, as `--help` does. An option marked `...`\n"
          "takes several values. [commands.md](commands.md) explains how the commands work together.\n\n"
 "\"JSON\" lists the keys that `--json` and the [API](api.md) return. A key marked ? may be null or absent, and a time is in\n"

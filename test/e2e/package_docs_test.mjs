@@ -20,9 +20,15 @@ const required = [
 ];
 for (const name of required) assert.ok(installed.includes(name), `${name} is missing`);
 
+// The generated pages are whole, and the contents page links to them instead of to its own entries for them.
+const textOf = (name) => readFileSync(join(folder, name), 'utf8');
+assert.match(textOf('docs/reference/command-reference.md'), /^### patient grant$.*^## JSON objects$/ms);
+assert.match(textOf('docs/reference/requests.md'), /^\| `BindKey` → /m);
+for (const name of ['command-reference.md', 'requests.md']) assert.ok(textOf('docs/README.md').includes(`](reference/${name})`), name);
+
 let links = 0;
 for (const name of installed.filter((one) => one.endsWith('.md'))) {
-  for (const [, target] of readFileSync(join(folder, name), 'utf8').matchAll(/(?:\]\(|src="|href=")([^)"#:]+)[)"#]/g)) {
+  for (const [, target] of textOf(name).matchAll(/(?:\]\(|src="|href=")([^)"#:]+)[)"#]/g)) {
     assert.ok(installed.includes(join(dirname(name), target)), `${name} links to ${target}, which is not installed`);
     links += 1;
   }
