@@ -15,7 +15,7 @@ export const { say, tell, table } = wordsOf({
     "无法连接 {hospital}，或本设备已离线。当前内容截至 {time}；仍可核对凭证。",
   ],
   not_loaded: ["The chains cannot be shown just now. Trying again…", "暂时无法显示链的内容，正在重试……"],
-  seconds_ago: ["{n} s ago", "{n} 秒前"],
+  seconds_ago: ["{n} s ago", "{n}秒前"],
 
   // Search.
   search: ["Search", "搜索"],

@@ -12,7 +12,7 @@ export const { say, tell, table } = wordsOf({
   ],
   phone: ["Open the phone app", "打开手机应用"],
   password: ["If it asks, the password is {password}", "如需输入密码，请用 {password}"],
-  doctor_title: ["2. See the doctor read it", "2. 看医生查阅"],
+  doctor_title: ["2. See the doctor read it", "2. 看医生调阅"],
   doctor_why: [
     "The doctor works at another hospital. Choose “Read now”: the chart shows the shared record, and none of the others.",
     "这位医生在另一家医院工作。点击“立即读取”，只能看到患者共享的那一份病历。",
