@@ -91,7 +91,7 @@ export function playSeed(setting: Setting, seed: number, count: number, { length
 }
 
 /** Plays given sequences of steps, and returns their lives in the same order. Those with the same changes of the network share one. */
-export async function playSequences(setting: Setting, sequences: Step[][]): Promise<Life[]> {
+export async function playSequences(setting: Setting, sequences: Step[][], onEnd?: (life: Life, index: number) => void): Promise<Life[]> {
   const scheduleText = (steps: Step[]) =>
     steps
       .filter(changeOf)
@@ -108,7 +108,10 @@ export async function playSequences(setting: Setting, sequences: Step[][]): Prom
         const isNow = ({ id }: Step) => id > (schedule[period - 1]?.id ?? 0) && id < (schedule[period]?.id ?? Infinity);
         for (const step of steps.filter(isNow)) if (!life.isOver) await life.play(step);
       });
-      for (const [index, life] of played.entries()) lives.set(batch[index] as Step[], life);
+      for (const [index, life] of played.entries()) {
+        lives.set(batch[index] as Step[], life);
+        onEnd?.(life, sequences.indexOf(batch[index] as Step[]));
+      }
     }
   }
   return sequences.map((steps) => lives.get(steps) as Life);

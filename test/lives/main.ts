@@ -118,20 +118,15 @@ async function playExamples(setting: Setting) {
 
 async function playRegressions(setting: Setting) {
   const examples = Object.entries(fixedFaults);
-  const lives = await playSequences(
-    setting,
-    examples.map(([, example]) => parseSteps(example)),
-  );
-  const failed = examples.filter(([promise, example], index) => {
-    const life = lives[index] as Life;
-    const holds = life.failures.length === 0 && life.skipped.size === 0;
-    console.log(`${holds ? 'ok    ' : 'FAILED'}  ${promise}`);
-    if (!holds) console.log(`  ${replayCommand(parseSteps(example), '')}`);
+  const holds = (life: Life) => life.failures.length === 0 && life.skipped.size === 0;
+  const sequences = examples.map(([, example]) => parseSteps(example));
+  const lives = await playSequences(setting, sequences, (life, index) => {
+    console.log(`${holds(life) ? 'ok    ' : 'FAILED'}  ${examples[index]?.[0]}`);
+    if (!holds(life)) console.log(`  ${replayCommand(sequences[index] as Step[], '')}`);
     for (const [id, reason] of life.skipped) console.log(`  Step ${id} was not played. ${reason}`);
     printFailures(life);
-    return !holds;
   });
-  return failed.length === 0;
+  return lives.every(holds);
 }
 
 interface Progress {
