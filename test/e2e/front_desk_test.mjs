@@ -104,6 +104,7 @@ async function endRepresentation(clerk, phone) {
   await look(clerk, 'desk-end');
   await clerk.confirm('End representation');
   await clerk.sees('Nobody can give consent now');
+  await clerk.button('Withdraw the entry').waitFor();
   await phone.to('Home');
   await phone.sees('You no longer act for Tom Lee');
   await look(phone, 'ended');

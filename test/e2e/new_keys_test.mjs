@@ -149,7 +149,9 @@ async function thiefWasFirst() {
   for (const hospital of ['h2', 'h4']) await app('eve', 'visit', '--hospital', hospital);
   const { identity } = await app('thief', 'start', await invite('h3'));
   await app('thief', 'replace-keys', '--old', net.path('eve'));
-  await app('eve-new', 'start', await inviteAgain('h2', identity));
+  const code = await inviteAgain('h2', identity);
+  await assert.rejects(app('eve', 'use-code', code, '--yes'), /somebody else may have them\. The code still works/);
+  await app('eve-new', 'start', code);
   const unretired = await app('eve-new', 'accesses');
   assert.deepEqual([unretired.complete, unretired.earlier_keys.retired], [false, false]);
   await loseInRestore(net, 'h4', async () => {

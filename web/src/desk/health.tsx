@@ -31,7 +31,7 @@ export function Health({ of }: { of: HospitalStatus }) {
     <Card title={say("house")} actions={members}>
       <Facts
         of={[
-          [say("records"), say("records_of", { records: of.records, patients: of.patients, size: formatSize(of.bytes) })],
+          [say("records"), say("records_of", { patients: of.patients, size: formatSize(of.bytes) })],
           [say("backup"), of.last_backup ? formatAge(of.last_backup) : say("no_backup")],
           [say("other_hospitals"), of.sup_time > 0 ? say("heard", { age: formatAge(of.sup_time) }) : say("not_heard")],
           [say("tamper_proofing"), of.unpublished > 0 ? say("on_the_way", { n: of.unpublished }) : say("all_there")],

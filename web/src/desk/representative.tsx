@@ -84,18 +84,19 @@ export function RepresentativeCard({ of }: { of: HospitalPatientRow }) {
   const mayChange = useMay("represent");
   const [dialog, setDialog] = useState<"record" | "end">();
   const close = () => setDialog(undefined);
+  const hasEnded = !!of.representative?.ended;
   const actions = (
     <>
       <Button onPress={() => setDialog("record")}>{say(of.representative ? "change_representative" : "record_representative")}</Button>
-      {of.representative && <Button onPress={() => setDialog("end")}>{say("end_representation")}</Button>}
+      {of.representative && <Button onPress={() => setDialog("end")}>{say(hasEnded ? "withdraw_entry" : "end_representation")}</Button>}
     </>
   );
   return (
     <Card title={say("representative")} actions={mayChange && actions}>
       {of.representative ? <ManagedBy of={of.representative} /> : <p>{say("no_representative")}</p>}
-      {of.representative?.ended && <p>{say("nobody_has_access")}</p>}
+      {hasEnded && <p>{say("nobody_has_access")}</p>}
       {dialog === "record" && <RecordDialog of={of} close={close} />}
-      {dialog === "end" && <EndDialog patient={of.patient} close={close} />}
+      {dialog === "end" && <EndDialog patient={of.patient} hasEnded={hasEnded} close={close} />}
     </Card>
   );
 }
@@ -121,20 +122,23 @@ function RecordDialog({ of, close }: { of: HospitalPatientRow; close: () => void
   );
 }
 
-function EndDialog({ patient, close }: { patient: string; close: () => void }) {
-  const [how, setHow] = useState<"end" | "withdraw">("end");
+function EndDialog({ patient, hasEnded, close }: { patient: string; hasEnded: boolean; close: () => void }) {
+  const [how, setHow] = useState<"end" | "withdraw">(hasEnded ? "withdraw" : "end");
+  const action = say(how === "end" ? "end_representation" : "withdraw_entry");
   return (
-    <Dialog title={say("end_representation")} onClose={close}>
-      <ChangeForm send={say("end_representation")} kind="danger" onSend={() => call("represent", { patient, [how]: true })} onDone={close}>
-        <Choice
-          label={say("reason")}
-          value={how}
-          options={[
-            { value: "end", label: say("no_longer_acts") },
-            { value: "withdraw", label: say("recorded_by_mistake") },
-          ]}
-          onValue={setHow}
-        />
+    <Dialog title={action} onClose={close}>
+      <ChangeForm send={action} kind="danger" onSend={() => call("represent", { patient, [how]: true })} onDone={close}>
+        {!hasEnded && (
+          <Choice
+            label={say("reason")}
+            value={how}
+            options={[
+              { value: "end", label: say("no_longer_acts") },
+              { value: "withdraw", label: say("recorded_by_mistake") },
+            ]}
+            onValue={setHow}
+          />
+        )}
         <Notice tone="warning">{say(how === "end" ? "end_representation_why" : "withdraw_why")}</Notice>
       </ChangeForm>
     </Dialog>

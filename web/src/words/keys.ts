@@ -116,8 +116,8 @@ export const { say, table } = wordsOf({
   ],
   unexpected: ["Did you not expect this?", "您对此不知情？"],
   unexpected_how: [
-    "Someone else may have the records. Go to the hospital's front desk at once, with this device and proof of identity.",
-    "病历可能已被他人接管。请立即携带本设备和身份证件到医院服务台。",
+    "Someone else may have the records. Go to the hospital's front desk at once, with this device and proof of identity. You get a new invitation there, which you use after removing the old copy.",
+    "病历可能已被他人接管。请立即携带本设备和身份证件到医院服务台领取新的邀请码，删除旧副本后再使用。",
   ],
   signed_out_again: [
     "To use the records here again, remove the old copy, and then enter the new recovery code.",

@@ -274,9 +274,9 @@ Result<Reported<DoctorRevocationOutput>> change_list(Desk& desk, const LicenceIn
     report.output.expires = entry->expires;
     report.output.height = entry->height.value();
   }
-  report.say(desk.say(entry ? "{0} can no longer read patients' records, at any hospital, until {1}."_t
+  report.say(desk.say(entry ? "{0} is dismissed, and can no longer read patients' records at any hospital."_t
                             : "{0} is not on the revocation list, and may work until {1}."_t,
-                      {doctor, to_text(entry ? entry->expires : licence.expires)}));
+                      {doctor, to_text(licence.expires)}));
   publish_licences(desk.folder(), desk.member(), licence.doctor, {}, report.troubles);
   return report;
 }
@@ -302,9 +302,8 @@ void list_doctor(const Desk& desk, const Identity& doctor, const DoctorsLicences
   if (is_over) all.back().state = "expired";
   if (all.back().revoked) all.back().state = "revoked";
   if (revoked) all.back().revoked_until = revoked->expires;
-  const Wording ended = is_dismissed ? "dismissed, and the licence ended {0}"_t : "licence ended {0}"_t;
-  rows.push_back({plain_name(doctor), revoked ? desk.say("revoked until {0}"_t, {to_text(revoked->expires)})
-                                              : desk.say(is_over ? ended : "licence until {0}"_t, {to_text(ends)})});
+  const std::string licence = desk.say(is_over ? "licence ended {0}"_t : "licence until {0}"_t, {to_text(ends)});
+  rows.push_back({plain_name(doctor), all.back().revoked ? desk.say("dismissed"_t) : licence});
 }
 
 Result<Reported<LicensedDoctorsOutput>> doctors(Desk& desk, const SupInput& input) {

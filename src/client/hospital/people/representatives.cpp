@@ -45,6 +45,8 @@ Result<Reported<RecordedRepresentative>> represent(Desk& desk, const RepresentIn
     if (appointment) shown = representative_output(*appointment, desk.self());
   }
   report.say(shown ? in_words(desk.language(), *shown) : desk.say("Nobody acts for the patient."_t));
+  if (input.is_mistake)
+    report.say(desk.say("The app and its consents work again. If somebody does act for the patient, record them with --representative."_t));
   report.say(desk.say("If the patient got their account at another hospital, this holds only here: tell that hospital, too."_t));
   return report;
 }

@@ -165,8 +165,11 @@ Result<void> present_desk_code(Wallet& wallet, const StartInvitation& invitation
   static_cast<void>(replicate(wallet, ignored));
   const auto agreement = wallet.step().get(roles::patient::visits, invitation.hospital);
   const auto hello = agreement ? std::optional(agreement->hello()) : std::nullopt;
-  TRY_VOID(wallet.hospitals().ask(invitation.hospital, roles::UseDeskCode{roles::desk_code_key(invitation.secret), hello}));
-  return {};
+  const auto used = wallet.hospitals().ask(invitation.hospital, roles::UseDeskCode{roles::desk_code_key(invitation.secret), hello});
+  if (used) return {};
+  if (!used.error().has_cause(Reject::name_replaced)) return tl::unexpected(used.error());
+  return failure(
+      "these keys were replaced, and somebody else may have them. The code still works, and gives you new keys: use it in an empty app, or with caduceus patient start and a new --dir"_t);
 }
 
 void add_desk_codes(std::vector<Operation<Wallet>>& table) {

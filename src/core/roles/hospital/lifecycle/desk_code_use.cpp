@@ -7,6 +7,7 @@
 #include "core/roles/hospital/patients/invitations.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/patients/representatives.h"
+#include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/key_holders.h"
 #include "core/roles/hospital/state/name_changes.h"
@@ -23,6 +24,13 @@ bool is_locked_out(const WriteSet& step, const Identity& patient, const std::opt
 std::optional<Appointment> appointment_in_force(const WriteSet& step, const Identity& patient, Time now) {
   const auto held = step.get(representations, patient);
   return held && !held->has_ended(now) ? held->appointment() : std::nullopt;
+}
+
+// Says whether this code may give the records back to replaced keys. A code for anybody else would take their log into another person's
+// file. Keys that have ordered their own replacement are in a thief's hands or on a lost device, and every other member refuses them.
+bool may_return(const WriteSet& step, const Identity& user, const DeskCode& code) {
+  const auto retired = retirement_of(step, user);
+  return user != code.patient && present_name(step, user) == code.patient && !(retired && retired->is_own);
 }
 
 // Checks a wallet whose identity is not the one that the code was made for.
@@ -52,9 +60,7 @@ CodePreview preview_desk_code(const WriteSet& step, const Identity& hospital, co
 
 Checked<std::optional<Readmit>> check_desk_code(const WriteSet& step, const DeskCode& code, const Identity& user,
                                                 const std::optional<Hello>& hello, Time now) {
-  // Any other code would take that name and its log into another person's file.
-  const bool is_return = user != code.patient && present_name(step, user) == code.patient;
-  if (is_shut_out(step, user, now) && !is_return) return reject(Reject::name_replaced);
+  if (is_shut_out(step, user, now) && !may_return(step, user, code)) return reject(Reject::name_replaced);
   if (code.used_by == user) return std::nullopt;
   if (code.used_by) return reject(Reject::token_used);
   // A new patient who has enrolled in time may finish later.

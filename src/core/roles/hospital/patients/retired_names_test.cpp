@@ -139,9 +139,15 @@ TEST_F(RetiredNamesTest, TheFrontDeskRetiresAThiefWhoWasFirst) {
   EXPECT_TRUE(log_for(fresh).standing.has_waiting_file);
 }
 
-TEST_F(RetiredNamesTest, ACodeForTheirOwnFileUndoesAThiefsMoveAndReplacedKeysUseNoOtherCode) {
-  deliver(1);
+TEST_F(RetiredNamesTest, KeysThatHaveOrderedTheirReplacementUseNoCode) {
   move_by(own(thief, old));
+  const DeskCode code{SecretKey(rng.bytes<32>()), fresh, thief, {"passport shown"}, now + 1000};
+  EXPECT_EQ(check_desk_code(read(), code, old, patient_side.hello(), now).error(), Reject::name_replaced);
+}
+
+TEST_F(RetiredNamesTest, ACodeForTheirOwnFileUndoesAFrontDesksMoveAndReplacedKeysUseNoOtherCode) {
+  deliver(1);
+  move_by({thief, old, {"a forged passport"}});
   const auto use_code_for = [&](const Identity& registered) {
     const DeskCode code{SecretKey(rng.bytes<32>()), fresh, registered, {"passport shown"}, now + 1000};
     return check_desk_code(read(), code, old, patient_side.hello(), now);
