@@ -19,6 +19,11 @@ const log = async (...filter) => (await today.of('h1', 'hospital', 'log', ...fil
 
 await runAndReset(today, async () => {
   await released.up();
+  // That release moves the records into a wallet that has already enrolled.
+  if (release === '4e68490') {
+    const { invitation } = await eventually('h1 invites', () => released.of('h1', 'hospital', 'invite', '--role', 'patient'));
+    await released.of('new-phone', 'patient', 'start', invitation);
+  }
   if (release !== '799fa5b') await replaceKeys(released);
   await upgradeTogether(today);
   if (release === '799fa5b') await replaceKeys(today);

@@ -141,15 +141,18 @@ async function doctors(colin, mei) {
   assert.deepEqual((await mei('orders')).orders, []);
   await net.of('locum', 'doctor', 'sync');
 
-  const invite = () => operator('invite', '--role', 'doctor', '--name', 'nobody.h1', '--days', '20');
+  const invite = () => operator('invite', '--role', 'doctor', '--name', 'nobody.h1');
   const cancelled = await invite();
-  const endsSoon = async () => (await operator('status')).ending_licences.some((one) => one.doctor === cancelled.identity);
-  assert(await endsSoon());
   await mei('cancel-invitation', { identity: cancelled.identity });
-  assert(!(await endsSoon()), 'the licence of a cancelled invitation needs no renewal');
   const renewed = await invite();
   await assert.rejects(net.of('thief', 'doctor', 'start', cancelled.invitation, '--lang', 'en'), /cancelled/);
   await net.of('somebody', 'doctor', 'start', renewed.invitation);
+
+  const { identity } = await operator('invite', '--role', 'doctor', '--name', 'brief.h1', '--days', '20');
+  const endsSoon = async () => (await operator('status')).ending_licences.some((one) => one.doctor === identity);
+  assert(await endsSoon());
+  await mei('cancel-invitation', { identity });
+  assert(!(await endsSoon()), 'the licence of a cancelled invitation needs no renewal');
 }
 
 await runAndReset(net, async () => {
