@@ -77,7 +77,9 @@ async function main() {
     await until('the request', () => request(question));
     await net.of('h1', 'hospital', 'revoke', '--doctor', 'dr-lee.h1');
     const refused = await write('dr-lee', await text('last day.txt', 'written on the last day'));
-    expect(refused.status === 1 && /do not write it again/.test(refused.err), refused.err);
+    expect(refused.status === 1 && /ask a colleague to record it/.test(refused.err), refused.err);
+    const typed = await net.attemptOf('dr-lee', 'doctor', 'allergy', '--patient', card, '--substance', 'Kiwi');
+    expect(typed.status === 1 && !typed.json.records[0].before && !/do not write it again/.test(typed.err), about(typed));
     await until('the mark', async () => (await request(question))?.dismissed);
     const late = await net.attemptOf('dr-lee', ...asking('a second opinion'));
     expect(late.json?.question && !(await request(late.json.question)), `a dismissed doctor's request: ${about(late)}`);

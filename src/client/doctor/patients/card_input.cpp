@@ -17,6 +17,7 @@ namespace caduceus {
 namespace {
 
 constexpr std::string_view role = "patient:";
+constexpr std::size_t least_digits = 8;  // so that a short name is never taken for the beginning of a stranger's id
 
 // Reads "patient:4f…#1", or "4f…" alone.
 Result<Identity> parse_identity(const std::string& given) {
@@ -58,13 +59,16 @@ std::vector<roles::Card> cards_of(const DoctorSession& session, const std::strin
   return found;
 }
 
-// Adds the care team's patients of that name, whose cards come when their charts are first opened, and those of open emergencies.
+// Adds the care team's patients of that name or id, whose cards come when their charts are first opened, and those of open emergencies.
 Result<std::optional<Identity>> only_patient(const DoctorSession& session, const std::string& text, const std::vector<roles::Card>& cards) {
   const roles::WriteSet view = session.step();
   std::set<Identity> found;
   for (const roles::Card& one : cards) found.insert(one.patient.identity);
+  const std::string id = trimmed_id(text);
   const auto add_if_named = [&](const Identity& patient) {
-    if (const auto name = shown_name(view, patient); name && clinical::is_same_name(*name, text)) found.insert(patient);
+    const auto name = shown_name(view, patient);
+    const bool has_id = cards.empty() && id.size() >= least_digits && patient.name.value.starts_with(id);
+    if (has_id || (name && clinical::is_same_name(*name, text))) found.insert(patient);
   };
   if (!text.starts_with(role)) {
     for (const auto& [patient, until] : team_patients_at(view, session.now())) add_if_named(patient);

@@ -144,17 +144,18 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   const Sources sources{{source}, {}};
   TRY_VOID(open_chart(session, chart, sources, false));
   auto written = write_records(session, chart, sources.records, Repeats::left_out);
-  if (!written) {
-    // What is signed and waits for the hospital must not be typed again.
-    TRY(const auto planned, plan_records(session, patient, sources.records, Repeats::left_out));
-    if (planned.front().before) {
-      written = write_records(session, chart, sources.records, Repeats::left_out);
-    } else if (written.error().has_cause(Reject::visit_unknown)) {
-      return failure(not_linked_in_words(session));
-    }
+  if (written) {
+    add_written(session, chart, *std::move(written), report);
+    return report;
   }
-  TRY(auto rows, std::move(written));
-  add_written(session, chart, std::move(rows), report);
+  // What is signed and waits for the hospital must not be typed again, so it is listed with the reason for which it waits.
+  TRY(const auto planned, plan_records(session, patient, sources.records, Repeats::left_out));
+  const auto& queued = planned.front().before;
+  if (!queued)
+    return written.error().has_cause(Reject::visit_unknown) ? failure(not_linked_in_words(session)) : tl::unexpected(written.error());
+  const WrittenRow row = written_row_of(session, *queued);
+  add_written(session, chart, {row}, report);
+  if (!row.place && !row.undelivered) report.missing = written.error();
   return report;
 }
 
