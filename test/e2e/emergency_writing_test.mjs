@@ -35,6 +35,10 @@ async function theRecordNamesItsAuthorsHospital() {
   const byName = await net.of(okafor, 'doctor', 'allergy', '--known', who.name, '--substance', 'Iohexol');
   const [{ place, hospital }] = byName.records;
   assert.equal(hospital, 'h1');
+  const id = who.identity.replace(/^patient:|#\d+$/g, '');
+  const chartOf = (known) => net.of(okafor, 'doctor', 'chart', '--known', known, '--lang', 'en');
+  assert.match(JSON.stringify(await chartOf(id.slice(0, 8))), /Iohexol/);
+  await assert.rejects(chartOf(`${id.slice(0, -1)}${id.endsWith('0') ? '1' : '0'}`), /not one of your known patients/);
   await soon('the app names both hospitals', async () => {
     const [record] = await recordsBy(who, okafor);
     assert.deepEqual([record?.hospital, record?.doctor_of], ['h1', 'h4']);

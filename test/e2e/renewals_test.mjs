@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { fetch, share, verified } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
+import { run } from '../../tools/devnet/process.mjs';
 import { Devnet, forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { goToDay, writeNote } from './notes.mjs';
 
@@ -34,6 +35,8 @@ await runAndReset(net, async () => {
   await net.waitForSup(now);
   assert.ok(before.certificate_expires < now && now < (await status('h1')).certificate_expires);
 
+  const reinstated = await run(net.program, ['hospital', 'reinstate', '--doctor', 'dr-lee.h1', '--dir', net.path('h1'), ...net.words]);
+  assert.match(reinstated.out, /the licence ended on .* hospital renew/, reinstated.err);
   for (const doctor of ['dr-chen', 'dr-okafor']) await renew(doctor);
   await eventually('the late record is on MED', async () => {
     await net.of('dr-chen', 'doctor', 'sync');

@@ -21,6 +21,7 @@ export const twinSchedule = (seed: number, length: number) =>
 export const twinWeights: Weights = {
   signOutOthers: 0,
   restoreAccess: 0,
+  thiefReplacesKeys: 0,
   newPrintedCard: 0,
   secondDevice: 0,
   cancelledCard: 0,

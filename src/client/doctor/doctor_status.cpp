@@ -211,7 +211,7 @@ std::vector<Message> warnings_of(const DoctorStanding& standing, Time now) {
   if (standing.deliveries > 0)
     warn(
         standing.is_revoked || now >= end
-            ? "records that you signed are not in the chart (deliveries: {0}), and wait until you are licensed again: ask a colleague to record them"_t
+            ? "records that you signed are not in the chart (deliveries: {0}). They will be sent once you are licensed again. If you will not be, or if they cannot wait, ask a colleague to record them"_t
             : "records that you signed are not in the chart yet (deliveries: {0}). They will be sent with the next sync: do not write them again"_t,
         {std::to_string(standing.deliveries)});
   if (standing.letters > 0) warn("messages not sent yet: {0}. They will be sent with the next sync"_t, {std::to_string(standing.letters)});

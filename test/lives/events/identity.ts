@@ -49,10 +49,13 @@ function move(family: Family, person: Person, at: Hospital) {
 }
 
 /** The hospital that admitted the person gives them new keys on a new phone. Every other hospital waits for a visit. */
-async function restoreAccess(family: Family, person: Person) {
+async function restoreAccess(family: Family, person: Person, robbedPhone?: string) {
   const [home, device, own] = [person.home as Hospital, family.newDevice(person), family.of(person)];
   if (family.truth.isShutOut(person)) person.parentActsUntil = undefined;
-  const { identity } = await family.app(person, device).do('patient start', await invite(family, person, home, true));
+  const code = await invite(family, person, home, true);
+  const attempt = robbedPhone ? await family.app(person, robbedPhone).try('patient use-code', { ...code, yes: true }) : undefined;
+  assert(!attempt?.isDone, 'The code has given the records back to keys that the thief has, too.');
+  const { identity } = await family.app(person, device).do('patient start', code);
   for (const [hospital, link] of person.links) {
     own.identityAt.set(hospital, family.identityOf(person, hospital));
     link.waitsForVisit = true;
@@ -237,6 +240,18 @@ export const identityEvents: Events = {
     choices: (family, person) =>
       when(canChangeKeys(family, person) && !family.truth.isShutOut(person) && hasMovedAll(person), () => [
         choice({}, () => restoreAccess(family, person)),
+      ]),
+  },
+  // A thief copies the keys and replaces them. The patient first tries the front desk's code on the phone that has the stolen keys.
+  thiefReplacesKeys: {
+    weight: 0.3,
+    choices: (family, person) =>
+      when(canChangeKeys(family, person) && canUseApp(family.truth, person) && hasMovedAll(person), () => [
+        choice({}, async () => {
+          const phone = family.app(person).folder;
+          await signOutOthers(family, person, 'phone');
+          await restoreAccess(family, person, phone);
+        }),
       ]),
   },
   comeOfAge: {

@@ -281,6 +281,7 @@ Result<std::shared_ptr<const DoctorChart>> ChartScopeInput::read(DoctorSession& 
   TRY(const Identity whose, opened ? Result<Identity>(opened->patient) : patient.read_identity(session));
   if (!is_offline) refresh_to_show(session, whose, report.troubles);
   TRY_VOID(check_may_read(session));
+  if (!opened) TRY_VOID(patient.check_known(session, whose));
   return chart_of(session, whose, opened ? std::optional(opened->htxu()) : std::nullopt);
 }
 

@@ -154,7 +154,9 @@ Result<std::optional<Slot>> newest_slot(DoctorSession& session, const SlotMark& 
 
 tl::unexpected<Failure> is_kept(const Failure& why) {
   if (why.has_cause(Reject::doctor_revoked) || why.has_cause(Reject::licence_expired))
-    return failure("signed, but not stored until you are licensed again: ask a colleague to record it. The reason: {0}"_t, {why});
+    return failure(
+        "signed, but not stored. It will be sent once you are licensed again. If you will not be, or if it cannot wait, ask a colleague to record it. The reason: {0}"_t,
+        {why});
   return failure("signed and queued; `doctor sync` sends it, do not write it again. The reason: {0}"_t, {why});
 }
 

@@ -10,7 +10,9 @@
 #include "core/base/shown_text.h"
 #include "core/clinical/read/person.h"
 #include "core/roles/doctor/records/doctor_cases.h"
+#include "core/roles/doctor/records/doctor_deliveries.h"
 #include "core/roles/doctor/records/patient_names.h"
+#include "core/roles/doctor/records/record_catalogue.h"
 #include "host/store/public_file.h"
 
 namespace caduceus {
@@ -82,6 +84,10 @@ Result<std::optional<Identity>> only_patient(const DoctorSession& session, const
   return failure("{0} may be any of these patients: {1}. Give one's id"_t, {one_line(text), all});
 }
 
+tl::unexpected<Failure> not_known(const std::string& text) {
+  return failure("{0} is not one of your known patients: caduceus doctor patients lists them"_t, {one_line(text)});
+}
+
 }  // namespace
 
 void CardInput::declare(const Command& command) {
@@ -99,11 +105,23 @@ Result<Identity> CardInput::read_identity(const DoctorSession& session) const {
   return chart_name_of(session.step(), given, session.now());
 }
 
+Result<void> CardInput::check_known(const DoctorSession& session, const Identity& patient) const {
+  const roles::WriteSet view = session.step();
+  // Opening a chart makes a right of authorship, whoever the patient is.
+  const auto is_given = [](const roles::agent::Right& one) { return one.kind != roles::agent::RightKind::authorship; };
+  const bool is_known =
+      view.get(roles::doctor_patients, patient) || shown_name(view, patient) || view.has_under(roles::written_records, encode(patient)) ||
+      std::ranges::any_of(roles::agent::rights_of(view, patient), is_given) || team_patients_at(view, session.now()).contains(patient) ||
+      std::ranges::count(roles::open_cases(view), patient, &roles::EmergencyCase::patient) > 0;
+  if (is_known || std::filesystem::exists(card)) return {};
+  return not_known(known.empty() ? card.string() : known);
+}
+
 Result<roles::Card> CardInput::given_card(const DoctorSession& session) const {
   if (!card.empty()) return load<roles::Card>(card, "a patient's card"_t);
   if (known.empty()) return failure("which patient? Give a card with --patient, or a known patient with --known"_t);
   const std::vector<roles::Card> found = cards_of(session, known);
-  if (found.empty()) return failure("{0} is not one of your known patients: caduceus doctor patients lists them"_t, {one_line(known)});
+  if (found.empty()) return not_known(known);
   TRY_VOID(only_patient(session, known, found));
   return found.front();
 }

@@ -20,6 +20,8 @@ struct CardInput {
   // Both of those follow a patient to new keys. These do not, since an emergency may need the earlier index.
   [[nodiscard]] Result<roles::Card> given_card(const DoctorSession& session) const;
   [[nodiscard]] Result<Identity> given_identity(const DoctorSession& session) const;
+  // Refuses a typed id under which the doctor has nothing. A mistyped one would otherwise read as a patient without records.
+  [[nodiscard]] Result<void> check_known(const DoctorSession& session, const Identity& patient) const;
 };
 
 }  // namespace caduceus

@@ -274,8 +274,10 @@ Result<Reported<DoctorRevocationOutput>> change_list(Desk& desk, const LicenceIn
     report.output.expires = entry->expires;
     report.output.height = entry->height.value();
   }
-  report.say(desk.say(entry ? "{0} is dismissed, and can no longer read patients' records at any hospital."_t
-                            : "{0} is not on the revocation list, and may work until {1}."_t,
+  const auto reinstated = licence.expires > wall_clock()
+                              ? "{0} is not on the revocation list, and may work until {1}."_t
+                              : "{0} is not on the revocation list, but the licence ended on {1}. Renew it: caduceus hospital renew"_t;
+  report.say(desk.say(entry ? "{0} is dismissed, and can no longer read patients' records at any hospital."_t : reinstated,
                       {doctor, to_text(licence.expires)}));
   publish_licences(desk.folder(), desk.member(), licence.doctor, {}, report.troubles);
   return report;
