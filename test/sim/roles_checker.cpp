@@ -331,7 +331,7 @@ void RolesChecker::look_for_deliveries() {
 void RolesChecker::look_at_grants(const PatientNode& patient) {
   for (const patient::HeldGrant& given : patient::grants_of(patient.disk().step())) {
     const Identity& doctor = given.policy.doctor;
-    if (cluster_.loses_mail_of(doctor)) continue;
+    if (cluster_.loses_mail_of(doctor) || cluster_.is_dismissed(doctor)) continue;
     const auto received = cluster_.doctor_of(doctor).disk().step().get(doctor_grants, given.policy.id);
     if (!received || received->content.grant.policy != given.policy) fail("a grant has not reached its doctor");
   }

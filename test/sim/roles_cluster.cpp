@@ -250,6 +250,8 @@ std::size_t RolesCluster::number_of(const Identity& hospital) const {
   return (*found)->number();
 }
 
+bool RolesCluster::is_dismissed(const Identity& person) const { return person.role == Role::doctor && ledger_.revocation(person); }
+
 bool RolesCluster::loses_mail_of(const Identity& person) const {
   for (std::size_t i = 0; i < patients_.size(); ++i) {
     if (patients_[i]->identity() == person) return hospital_of(world_.card(i).relay).drops_letters();

@@ -68,6 +68,8 @@ class RolesCluster {
   [[nodiscard]] std::size_t some_patient_of(const Identity& hospital);
   // Returns true if the person's relay drops letters, or he writes through one that does.
   [[nodiscard]] bool loses_mail_of(const Identity& person) const;
+  // Hospitals serve a dismissed doctor nothing but a renewal, so all mail from and to that doctor waits.
+  [[nodiscard]] bool is_dismissed(const Identity& person) const;
 
   void send(std::size_t from, std::size_t to, const std::function<void()>& deliver);
   void serve(std::size_t hospital, const Identity& caller, const roles::RecordRequest& request, const RolesNode::Respond& respond);

@@ -61,9 +61,9 @@ void DoctorNode::sync() {
 std::string DoctorNode::what_waits() const {
   const WriteSet read = step();
   const auto grants = received_grants(read);
-  if (!doctor_letters(read).empty()) return "letters";
-  // A revoked doctor delivers nothing any more.
-  const bool is_revoked = cluster_.ledger().revocation(identity()).has_value();
+  // A revoked doctor posts and delivers nothing any more.
+  const bool is_revoked = cluster_.is_dismissed(identity());
+  if (!is_revoked && !doctor_letters(read).empty()) return "letters";
   if (!is_revoked && !pending_deliveries(read).empty()) return "deliveries";
   const bool is_settled = std::ranges::all_of(grants, [&](const auto& one) { return settled_.contains(one.content.grant.policy.id); });
   return wanted_.empty() && is_settled ? "" : "grants to fetch by";

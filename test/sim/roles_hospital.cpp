@@ -313,8 +313,9 @@ std::string HospitalNode::unfinished() const {
   read.for_each_under(notices, {}, [&](std::uint64_t /*number*/, const Notice& /*notice*/) { return is_told = false; });
   if (!is_told) return "notices";
   bool is_collected = true;
-  read.for_each_under(mail_accounts, {},
-                      [&](const Identity& /*owner*/, const MailAccount& account) { return is_collected = account.count == 0; });
+  read.for_each_under(mail_accounts, {}, [&](const Identity& owner, const MailAccount& account) {
+    return is_collected = account.count == 0 || cluster_.is_dismissed(owner);
+  });
   if (!is_collected) return "mail";
   if (counts_of(read).unpublished != 0) return "records that are not final";
   return std::ranges::all_of(disputes_of(read), &OpenDispute::is_answered) ? "" : "disputes";

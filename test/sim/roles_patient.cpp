@@ -83,10 +83,10 @@ std::string PatientNode::what_waits() const {
   const auto is_over = [&](const pat::HeldDispute& one) { return one.is_told && (one.is_answered || is_lost); };
   if (!std::ranges::all_of(disputes, is_over)) return "disputes";
   // Every question has to be answered, also one that she is not shown yet, because keys are not agreed on. Only with a
-  // doctor whose relay drops letters may she never agree on keys.
+  // doctor who is dismissed, or whose relay drops letters, may she never agree on keys.
   bool is_said = pat::open_questions(read).empty();
   read.for_each_under(pat::questions, {}, [&](const pat::QuestionId& /*id*/, const pat::HeldQuestion& one) {
-    is_said = is_said && (one.state != pat::QuestionState::open || cluster_.loses_mail_of(one.doctor));
+    is_said = is_said && (one.state != pat::QuestionState::open || cluster_.loses_mail_of(one.doctor) || cluster_.is_dismissed(one.doctor));
     return is_said;
   });
   return is_said || is_lost ? "" : "questions";
