@@ -1,5 +1,5 @@
 // The rules of the house that a compiler does not see: which folder may include which, how large a cycle of includes may be, what core
-// must not touch, files that no target builds. docs/architecture.md explains them.
+// must not touch, files that no target builds. docs/reference/architecture.md explains them.
 //   node tools/house_check.mjs [--build DIR]…   checks this repository; DIR has a compile_commands.json
 //   node tools/house_check.mjs --self-test      feeds the check bad files and sees each found
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
