@@ -126,7 +126,8 @@ export const fixedFaults: Record<string, string> = {
   'A second answer to a report is refused.': 'join; firstCard; emergency by=staff-h4; report words=text; answerReport; answerReport',
   'A bar outlasts new keys, and ends after 30 days.': `join; firstCard; emergency by=staff-h4; report words=text; signOutOthers from=phone;
     firstCard; days count=28; emergency by=staff-h4; days count=2; emergency by=staff-h4`,
-  "A front desk's code does not return the records to keys that a thief has replaced.": 'join; firstCard; thiefReplacesKeys',
+  "A front desk's code does not return the records to keys that a thief has replaced.": `join; firstCard; feed; thiefReplacesKeys;
+    feed`,
 
   // Missing care
   'A hospital is not up to date until it has imported what it did in an emergency before the patient added it.': `join; firstCard;

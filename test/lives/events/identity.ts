@@ -250,6 +250,8 @@ export const identityEvents: Events = {
         choice({}, async () => {
           const phone = family.app(person).folder;
           await signOutOthers(family, person, 'phone');
+          // The thief knows what the stolen keys have read, so both sets of keys count as one reader, who must learn nothing more.
+          person.keys -= 1;
           await restoreAccess(family, person, phone);
         }),
       ]),
