@@ -111,9 +111,10 @@ async function main() {
     const { versions } = (await on('h1', 'as hospital members --dir $DIR --json')).json;
     return hospitals.every((name) => versions[name] === `${program.version}+${program.commit}`);
   });
-  await follow('later');
   const ending = await status('h1');
   expect(ending.next_licence === 'doctor:dr-lee.h1#1' && ending.next_licence_expires > Date.now(), JSON.stringify(ending));
+  await follow('later');
+  expect(!(await status('h1')).next_licence, 'the status asks to renew the licence of a dismissed doctor');
   expect((await on('doctor', 'as doctor status --dir $DIR --json')).json.revoked, 'the doctor who went is not revoked');
   await follow('moved');
   await inStep();
