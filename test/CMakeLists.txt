@@ -43,7 +43,7 @@ caduceus_test(published
   SOURCES published/taka_test.cpp
   USES published)
 
-# Each repair of docs/protocol.md that is built, attacked.
+# These tests try the attacks that the rules of docs/protocol.md prevent.
 caduceus_unit(attacks_units attacks attacks/bad_points.cpp attacks/chosen_nonce.cpp attacks/consortium.cpp)
 add_library(attacks STATIC ${attacks_units})
 target_sources(attacks PUBLIC FILE_SET HEADERS BASE_DIRS ${CMAKE_SOURCE_DIR}
