@@ -99,6 +99,7 @@ add_subdirectory(compat)
 add_subdirectory(sim)
 add_subdirectory(lives)
 add_subdirectory(care)
+add_subdirectory(damaged_inputs)
 
 # On a real Ceph cluster, which tools/ceph/cluster.sh starts for it. Skipped where Debian's packages of it are not installed: ./dev test --ceph does.
 caduceus_unit(of_ceph ceph_test ceph/records_test.cpp ceph/s3_blob_store_test.cpp node/record_store_cases.cpp

@@ -65,6 +65,7 @@ run_lint() {
     lint_step 'types of the web apps' web/node_modules/.bin/tsc --noEmit --project web
     lint_step 'types of the lives' web/node_modules/.bin/tsc --noEmit --project test/lives
     lint_step 'types of the years of care' web/node_modules/.bin/tsc --noEmit --project test/care
+    lint_step 'types of the damaged inputs' web/node_modules/.bin/tsc --noEmit --project test/damaged_inputs
     lint_step 'architecture rules' check_architecture
     lint_step shellcheck shellcheck -x dev .ci/run tools/ceph/cluster.sh test/at_date.sh test/compat/build_release.sh
     lint_step 'packages that a fresh machine needs' check_packages
