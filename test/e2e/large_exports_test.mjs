@@ -1,8 +1,9 @@
 // A patient adds exports that are long or too long, while a laboratory sends results and a doctor opens another patient's chart.
-// The last part is also a benchmark: it prints a result's time while the hospital is idle and while it reads, and their ratio.
+// That part is also a benchmark: it prints a result's time while the hospital is idle and while it reads, and their ratio.
 //   node large_exports_test.mjs BUILD [PARTS]      CADUCEUS_ENTRIES: how long the export of that part is; 49,997 is the most
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../tools/devnet/patience.mjs';
@@ -125,12 +126,31 @@ async function careGoesOnWhileAnExportIsRead() {
   assert.doesNotMatch(pilot.node.errors, /ALARM: the database/);
 }
 
+async function anExportIsStoredAlthoughTheAppWasClosed() {
+  writeFileSync('closed.json', bundleOf([...results(20_000), allergy('Sesame')]));
+  await enrol('closed', '4');
+  await pilot.as('closed', 'patient sync');
+  const before = (await pilot.hospital('status')).records;
+  const app = spawn(pilot.program, pilot.words(...adding('closed', 'closed.json'), '--exclude'), { stdio: 'ignore' });
+  const ended = once(app, 'exit');
+  await eventually('the hospital reads', () => isReadingAtLowPriority() && sleep(500).then(isReadingAtLowPriority));
+  app.kill('SIGKILL');
+  await ended;
+  await eventually('the export is stored', async () => (await pilot.hospital('status')).records === before + 1, { patience: 300_000 });
+  const record = await eventually('the wallet has it', async () => (await pilot.as('closed', 'patient records')).records[0]);
+  assert.equal(record.excluded, true, 'the wallet has learnt that it is hidden in emergencies');
+  const again = await pilot.as(...adding('closed', 'closed.json'));
+  assert.deepEqual([again.place, (await pilot.hospital('status')).records], [record.place, before + 1]);
+  assert.equal(await allergies('closed'), 'Sesame');
+}
+
 try {
   await pilot.play([
     aRefusedPartIsNamedWithItsCause,
     anAppleExportWithTooManyFilesAddsItsAllergy,
     aBundleWithTooManyEntriesAddsItsAllergy,
     careGoesOnWhileAnExportIsRead,
+    anExportIsStoredAlthoughTheAppWasClosed,
   ]);
 } finally {
   rmSync(dir, { recursive: true, force: true });

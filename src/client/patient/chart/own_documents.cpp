@@ -202,11 +202,11 @@ class DocumentSender {
   Result<roles::DocumentProgress> await_reading(const roles::AddDocument& document) {
     constexpr unsigned most_questions = 90;
     for (unsigned asked = 0; asked < most_questions; ++asked) {
-      if (asked > 0 || begun_ == parts_)
-        wallet_.tell(
-            Message("{0} is still reading your records. Keep the app open for a few minutes, or they are not added."_t, {hospital_name()}));
       TRY(auto progress, announce(document));
       if (progress.record || progress.bytes < document.size) return progress;
+      const Wording news = begun_ == parts_ ? "{0} is still reading your records. It goes on if you close the app."_t
+                                            : "{0} is still reading your records. Keep the app open, so that it can send the rest."_t;
+      wallet_.tell(Message(news, {hospital_name()}));
     }
     return failure("{0} is still reading your records. Add the same file again later: nothing is done twice."_t, {hospital_name()});
   }

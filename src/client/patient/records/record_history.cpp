@@ -133,6 +133,8 @@ void fetch_accesses(Wallet& wallet, Synced& synced) {
 // Hospitals send no copies to a fallback, which would learn from them where the patient is treated.
 bool is_comparison_due(const roles::WriteSet& step, const Identity& hospital, const Synced& synced, Time now) {
   constexpr std::uint64_t minute = 60'000;
+  // Only the hospital may know that the patient has hidden the export, and the emergency index must not get it meanwhile.
+  if (synced.has_new_export) return true;
   return pat::is_catch_up_due(step, hospital, now) || (synced.lacks_mail && distance(pat::cursor_at(step, hospital).asked, now) >= minute);
 }
 

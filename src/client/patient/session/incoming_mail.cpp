@@ -1,6 +1,7 @@
 #include "client/patient/session/incoming_mail.h"
 
 #include "core/roles/patient/patient_letters.h"
+#include "core/roles/records/patient_document.h"
 
 namespace caduceus {
 namespace {
@@ -10,7 +11,8 @@ namespace pat = roles::patient;
 
 // Adds one letter to a page's step. A refused one is dropped, with its reason. `from` is the sender of the one before.
 // Errors: the letter is to be read again.
-Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, WriteSet& page, std::optional<Party>& from, const Envelope& envelope) {
+Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, WriteSet& page, std::optional<Party>& from, const Envelope& envelope,
+                                                Synced& synced) {
   const auto letter = open_letter(wallet.self().sealing, envelope, [&](const Letter& one) { return pat::is_duplicate(page, one); });
   if (!letter) return reject(letter.error());
   if (letter->from.role != Role::doctor && letter->from.role != Role::hospital) return reject(Reject::letter_kind);
@@ -28,6 +30,9 @@ Result<Checked<pat::LetterOutcome>> read_letter(Wallet& wallet, WriteSet& page, 
   }
   auto outcome = receive(step, wallet.self(), *from, *letter, wall_clock(), wallet.rng());
   if (outcome) page.add(step);
+  const auto* const notice = std::get_if<RecordNotice>(&letter->content);
+  if (notice != nullptr && outcome == pat::LetterOutcome::record && is_export(notice->terms, notice->media_type.value))
+    synced.has_new_export = true;
   return outcome;
 }
 
@@ -51,7 +56,7 @@ Result<void> take_letters(Wallet& wallet, std::span<const NumberedEnvelope> enve
   WriteSet page = wallet.step();
   std::optional<Party> sender;
   for (const NumberedEnvelope& one : envelopes) {
-    const auto outcome = read_letter(wallet, page, sender, one.envelope);
+    const auto outcome = read_letter(wallet, page, sender, one.envelope, synced);
     if (!outcome) {
       TRY_VOID(wallet.commit(page));
       return tl::unexpected(outcome.error());

@@ -20,6 +20,7 @@ struct Synced {
   std::size_t questions = 0;  // open ones, in all
   bool has_more_mail = false;  // a round with a bound on pages has left some
   bool lacks_mail = false;  // the mailbox host is unavailable, or has lost messages
+  bool has_new_export = false;  // a hospital has stored one, perhaps after the app was closed
   bool is_first_page = false;  // a new device has stopped after it, to show it
   std::vector<Message> troubles;  // what is to be tried again
 };

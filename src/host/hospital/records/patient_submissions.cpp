@@ -27,55 +27,69 @@ void PatientSubmissions::add_in_turn(const RecordCall& call, const roles::BatchP
   });
 }
 
-void PatientSubmissions::answer(const RecordCall& call, const roles::WriteSet& step, const roles::DocumentProgress& progress) {
-  context_.write(step, [this, call, progress] {
-    letters_.send_soon();
-    context_.answer(call, progress);
-  });
+void PatientSubmissions::answer(const RecordCall& call, roles::DocumentProgress progress) {
+  if (progress.record) {
+    if (const auto findings = untold_findings_.extract(*progress.record)) progress.findings.value = findings.mapped();
+  }
+  context_.commit(call, context_.step(), progress);
 }
 
 Checked<void> PatientSubmissions::add(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document) {
-  const roles::WriteSet step = context_.step();
-  TRY(const auto before, roles::check_document(step, parties.patient, document));
+  TRY(const auto before, roles::check_document(context_.step(), parties.patient, document));
   const RecordDeliveries::UploadId id{parties.patient, document.upload()};
   const RecordDeliveries::Arriving* const upload = uploads_.find(id);
   if (before || upload == nullptr || !upload->whole) {
     const std::uint64_t arrived = upload == nullptr ? 0 : upload->bytes;
-    answer(call, step, {before ? document.size : arrived, before});
+    answer(call, {before ? document.size : arrived, before});
     return {};
   }
-  if (upload->document_type != roles::export_media_type) return take(call, parties, document, {});
+  const auto keep = [&](const formats::ExportContents& contents) -> Checked<void> {
+    TRY(const TransactionHash htxm, take(parties, document, contents));
+    answer(call, {document.size, htxm});
+    return {};
+  };
+  if (upload->document_type != roles::export_media_type) return keep({});
   if (upload->whole->hash != document.hash) return reject(Reject::record_hash);
   const Bytes32 body = upload->whole->body;
   if (!examinations_.contains(body)) {
     if (!export_budget_.take(to_string(call.caller), std::max(upload->size, least_export_cost), context_.now()))
       return reject(Reject::hospital_busy);
-    examine(body);
+    examine(parties, document, body);
   }
   if (!examinations_.at(body).contents) {
     await(context_.end_turn(call), parties, document, body);  // An emergency may need the patient's turn meanwhile.
     return {};
   }
   const Checked<formats::ExportContents> contents = *std::move(examinations_.extract(body).mapped().contents);
-  const Checked<void> taken = contents ? take(call, parties, document, *contents) : reject(contents.error());
+  const Checked<void> taken = contents ? keep(*contents) : reject(contents.error());
   if (!taken) uploads_.discard(id);
   return taken;
 }
 
-void PatientSubmissions::examine(const Bytes32& body) {
-  static constexpr std::chrono::hours kept_for{1};  // as long as an upload that nobody takes
+void PatientSubmissions::examine(const roles::BatchParties& parties, const roles::AddDocument& document, const Bytes32& body) {
   examinations_.try_emplace(body);
+  const auto finish = [this, parties, document, body](const Checked<formats::ExportContents>& contents) {
+    const auto waiting = std::exchange(examinations_[body].waiting, {});
+    // The wallet's next request meets a refusal again, and is told of it.
+    if (contents && take(parties, document, *contents)) {
+      examinations_.erase(body);
+    } else {
+      examinations_[body].contents = contents;
+      context_.after(kept_for, [this, body] { examinations_.erase(body); });
+    }
+    for (const auto& then : waiting) then(true);
+  };
   context_.work_slowly(
       SlowLane::uploads,
       [this, body]() -> Checked<formats::ExportContents> {
         TRY(const RecordBody whole, context_.read_whole(body, {}, {}));
         return formats::examine_export(whole.emr.expose());
       },
-      [this, body](Checked<formats::ExportContents> contents) {
-        Examination& examination = examinations_[body];
-        examination.contents = std::move(contents);
-        context_.after(kept_for, [this, body] { examinations_.erase(body); });
-        for (const auto& then : std::exchange(examination.waiting, {})) then(true);
+      [this, patient = parties.patient, finish](Checked<formats::ExportContents> contents) {
+        context_.run_exclusive(RecordCall{}, about_patient(patient), [this, finish, found = std::move(contents)](const RecordCall& turn) {
+          finish(found);
+          static_cast<void>(context_.end_turn(turn));
+        });
       });
 }
 
@@ -90,31 +104,31 @@ void PatientSubmissions::await(const RecordCall& call, const roles::BatchParties
   context_.after(patience, [once] { once(false); });
 }
 
-Checked<void> PatientSubmissions::take(const RecordCall& call, const roles::BatchParties& parties, const roles::AddDocument& document,
-                                       const formats::ExportContents& contents) {
+Checked<TransactionHash> PatientSubmissions::take(const roles::BatchParties& parties, const roles::AddDocument& document,
+                                                  const formats::ExportContents& contents) {
+  TRY_VOID(uploads_.check_uploader(parties.patient));  // The patient's keys may have been replaced while an export was read.
   TRY(const auto visit, context_.visit_of(parties.patient));
   const RecordDeliveries::UploadId id{parties.patient, document.upload()};
   const RecordDeliveries::Arriving* const upload = uploads_.find(id);
   const roles::DocumentChoices choices = document.choices.value.value_or(roles::DocumentChoices{});
   roles::WriteSet step = context_.step();
   TRY(const auto meanwhile, roles::check_document(step, parties.patient, document));
-  if (meanwhile) {
-    answer(call, step, {document.size, meanwhile});
-    return {};
-  }
+  if (meanwhile) return *meanwhile;
   if (upload == nullptr || !upload->whole) return reject(Reject::upload_unknown);
   TRY_VOID(roles::check_export_people(step, parties.patient, contents.people, choices));
   TRY(const auto record, roles::document_record(document, *upload->whole, upload->document_type, context_.now(), contents.keywords));
   TRY(const auto taken, roles::take_service_records(step, parties, visit->agreement.factors(), {&record, 1}));
   // The exclusion has the earliest time, so that every choice of the wallet overrules it.
   if (choices.is_excluded) TRY_VOID(roles::keep_exclusion(step, parties.patient, {taken.front(), true, Time(1)}));
-  roles::DocumentProgress progress{document.size, taken.front()};
-  const auto is_named = [](const clinical::Person& one) { return !one.names.empty() || !one.birth_date.empty(); };
-  if (upload->document_type == roles::export_media_type)
-    progress.findings.value = roles::ExportFindings{contents.unread > 0, std::ranges::any_of(contents.people, is_named)};
+  const TransactionHash htxm = taken.front();
+  if (upload->document_type == roles::export_media_type) {
+    const auto is_named = [](const clinical::Person& one) { return !one.names.empty() || !one.birth_date.empty(); };
+    untold_findings_[htxm] = {contents.unread > 0, std::ranges::any_of(contents.people, is_named)};
+    context_.after(kept_for, [this, htxm] { untold_findings_.erase(htxm); });
+  }
   uploads_.release(id);
-  answer(call, step, progress);
-  return {};
+  context_.write(step, [this] { letters_.send_soon(); });
+  return htxm;
 }
 
 void PatientSubmissions::on(const RecordCall& call, const roles::WithdrawDocument& order) {
