@@ -7,6 +7,7 @@
 #include "core/base/bounded_json.h"
 #include "core/clinical/text/format.h"
 #include "host/fhir/json_text.h"
+#include "host/fhir/narrative.h"
 #include "host/fhir/validate.h"
 
 namespace caduceus::fhir {
@@ -214,7 +215,7 @@ std::string ips_resource(std::string_view resource, const std::string& id, const
   const std::string type = exact_string(tree, "resourceType");
   add_required(tree, type, patient);
   if (type == "Observation") fit_result(tree);
-  return exact_text(tree);
+  return with_plain_narratives(exact_text(tree));
 }
 
 }  // namespace caduceus::fhir

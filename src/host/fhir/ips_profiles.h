@@ -7,6 +7,7 @@ namespace caduceus::fhir {
 
 // Returns the resource under a new id, as one about the Patient with this address. Numbers keep their digits. A reference
 // that `renamed` does not know becomes a text. What a profile requires and the resource lacks is marked as unknown.
+// Its narratives keep only their words.
 [[nodiscard]] std::string ips_resource(std::string_view resource, const std::string& id, const std::string& patient,
                                        const Renamed& renamed);
 

@@ -212,6 +212,14 @@ TEST(ips_profiles, marks_what_a_profile_requires_as_unknown) {
   EXPECT_EQ(ucum_code("{pack}/d"), "{pack}/d");
 }
 
+TEST_F(IpsTest, a_copied_resource_has_no_markup_of_its_sender) {
+  std::string allergy = allergy_to("Shellfish");
+  allergy.insert(1, R"("text":{"status":"generated","div":"<div>Hives<script>a</script><img src='x' onerror='b'/></div>"},)");
+  const Ips made = make({bundle_of({patient, allergy})});
+  const json copy = referenced_in(made, section(made, "48765-2")["entry"][0]);
+  EXPECT_EQ(text_at(copy, "/text/div"), R"(<div xmlns="http://www.w3.org/1999/xhtml">Hives</div>)");
+}
+
 // An import takes what is broken beside the point. A document that goes elsewhere has to be right.
 TEST_F(IpsTest, what_the_schema_refuses_is_there_in_words) {
   const std::string broken =

@@ -151,6 +151,11 @@ std::size_t end_of_scalar(std::string_view text, std::size_t at) {
   return std::string_view::npos;
 }
 
+std::size_t end_of_value(std::string_view text, std::size_t at) {
+  const auto value = Cursor(text.substr(at)).value();
+  return value ? static_cast<std::size_t>(value->data() - text.data()) + value->size() : std::string_view::npos;
+}
+
 Checked<std::vector<Member>> members_of(std::string_view object, std::size_t most) {
   return items_of<Member>(object, '{', '}', most, read_member, [](const Member&) { return true; });
 }

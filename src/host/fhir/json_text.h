@@ -35,6 +35,8 @@ struct Member {
 
 // The end of the string or literal that begins at `at`; npos when it has none.
 [[nodiscard]] std::size_t end_of_scalar(std::string_view text, std::size_t at);
+// Does the same for any value, which may follow white space.
+[[nodiscard]] std::size_t end_of_value(std::string_view text, std::size_t at);
 
 // Finds FHIR resources wherever they stand in a JSON text: in a list, one a line, or inside what another program wraps
 // around them.

@@ -53,7 +53,4 @@ struct AgentView {
 // of a person.
 [[nodiscard]] std::vector<ServedResource> patients(const AgentView& view, const std::vector<ServedResource>& found);
 
-// Returns XHTML that shows this text.
-[[nodiscard]] FhirJson narrative_of(std::string_view text);
-
 }  // namespace caduceus

@@ -9,6 +9,7 @@
 #include "core/roles/doctor/records/catalogue_grants.h"
 #include "core/roles/doctor/records/patient_index.h"
 #include "core/roles/emergency/emergency_reasons.h"
+#include "host/fhir/narrative.h"
 #include "host/net/certificate.h"
 #include "servers/fhir_service/agent_resources.h"
 #include "servers/fhir_service/fhir_answer.h"
@@ -42,7 +43,7 @@ FhirJson consent_of(const AgentView& view, const Terms& terms, FhirJson data) {
   const std::string patient = patient_id(terms.patient);
   return {{"resourceType", "Consent"},
           {"id", terms.id},
-          {"text", narrative_of(terms.words)},
+          {"text", {{"status", "generated"}, {"div", fhir::narrative_div(one_line(terms.words))}}},
           {"extension", list_of({{"url", "caduceus:uses"}, {"valuePositiveInt", terms.uses}})},
           {"status", terms.status},
           {"scope", concept_of(coding_of("http://terminology.hl7.org/CodeSystem/consentscope", "patient-privacy"))},
@@ -179,19 +180,6 @@ std::vector<ServedResource> consents(const AgentView& view) {
     if (is_open[id]) all.push_back(asked(view, id, question));
   }
   return all;
-}
-
-FhirJson narrative_of(std::string_view text) {
-  std::string div = R"(<div xmlns="http://www.w3.org/1999/xhtml">)";
-  for (const char one : one_line(text)) {
-    switch (one) {
-      case '<': div += "&lt;"; break;
-      case '>': div += "&gt;"; break;
-      case '&': div += "&amp;"; break;
-      default: div += one;
-    }
-  }
-  return {{"status", "generated"}, {"div", div + "</div>"}};
 }
 
 std::vector<ServedResource> audit_events(const AgentView& view) {

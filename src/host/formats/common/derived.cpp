@@ -11,6 +11,7 @@
 #include "core/clinical/text/charset.h"
 #include "core/crypto/primitives/hash.h"
 #include "host/fhir/json_edit.h"
+#include "host/fhir/narrative.h"
 #include "host/fhir/resource.h"
 #include "host/formats/common/record_bundle.h"
 
@@ -70,17 +71,7 @@ class DerivedBundle {
 
 Json xhtml_narrative(std::string_view text) {
   if (text.empty()) return {};
-  std::string markup = R"(<div xmlns="http://www.w3.org/1999/xhtml">)";
-  for (const char c : text) {
-    switch (c) {
-      case '<': markup += "&lt;"; break;
-      case '>': markup += "&gt;"; break;
-      case '&': markup += "&amp;"; break;
-      case '\n': markup += "<br/>"; break;
-      default: markup += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
-    }
-  }
-  return {{"status", "additional"}, {"div", markup + "</div>"}};
+  return {{"status", "additional"}, {"div", fhir::narrative_div(text)}};
 }
 
 Json derived_patient(const Heading& heading) {
