@@ -102,7 +102,7 @@ wallet_unit(linked client
   host/runtime/ epoch_files sealed_tables wall_clock
   host/store/ keystore_file store
   client/words/ columns messages refusal_words
-  client/operation/ chart_report command message_codes output report results_report
+  client/operation/ chart_report command file_names message_codes output report results_report
   client/consortium/ enrolling enrolment member member_backup
   client/directory/ directory_cache directory_operation representative_text standing_text privacy_text
   client/network/ address_book chain_reader joining med_places network_file node_client post receipt_file successions sup_client
@@ -123,7 +123,7 @@ wallet_unit(linked client
     records/record_content records/record_history restore/recovered_wallet restore/recovery account/replaced_keys session/wallet
     session/wallet_backup consent/patient_proposal sync/notification_settings
   browser/ connection family password_change folder gateways med_batches module shut_out system unicode words
-  host/fhir/ ips ips_profiles json_text references
+  host/fhir/ ips ips_profiles json_text narrative references
   client/patient/ records/patient_summary_document sharing/card_details consent/chosen_summary chart/export_all consent/patient_links
     sharing/health_link_commands
   browser/ current_reading export_archive fhir_definitions)

@@ -7,8 +7,9 @@ caduceus_library(words
 
 caduceus_library(operation
   HEADERS operation/chart_output.h operation/chart_report.h operation/command.h operation/operation.h operation/origin_output.h operation/output.h operation/report.h operation/start_output.h
-          operation/message_codes.h operation/results_report.h
+          operation/file_names.h operation/message_codes.h operation/results_report.h
   SOURCES operation/chart_report.cpp operation/command.cpp operation/message_codes.cpp operation/output.cpp operation/report.cpp operation/results_report.cpp
+          operation/file_names.cpp
   USES words clinical nlohmann_json::nlohmann_json)
 
 caduceus_library(member_client
@@ -186,7 +187,7 @@ caduceus_test(client
           hospital/status/backup_disks_test.cpp hospital/audit/audit_progress_test.cpp hospital/session/hospital_folder_test.cpp
           hospital/audit/csv_test.cpp hospital/session/staff_accounts_test.cpp operation/results_report_test.cpp
           operation/message_codes_test.cpp
-          operation/chart_report_test.cpp
+          operation/chart_report_test.cpp operation/file_names_test.cpp
           hospital/status/excerpt_status_test.cpp
           hospital/status/hospital_status_test.cpp hospital/people/kept_licences_test.cpp hospital/session/record_search_test.cpp
           network/receipt_file_test.cpp network/silent_hosts_test.cpp operation/report_test.cpp patient/audit/access_report_test.cpp

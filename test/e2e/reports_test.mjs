@@ -42,7 +42,13 @@ async function prepare() {
       resourceType: 'DocumentReference',
       status: 'current',
       subject,
-      content: [attached('Gastroscopy report', 'application/pdf', pdf), attached('Duodenal bulb', 'image/png', picture)],
+      content: [
+        attached('Gastroscopy report', 'application/pdf', pdf),
+        attached('Duodenal bulb', 'image/png', picture),
+        attached('Cardiology letter.pdf.hta', 'application/pdf', Buffer.from('only text')),
+        attached('Echo report.pdf.exe', 'application/pdf', Buffer.from('MZ only text')),
+        attached('ECG.svg', 'image/svg+xml', Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"><script>window.SVG=1</script></svg>')),
+      ],
     }),
   };
   // A grant takes only a few further records. These need a grant of their own, which spends uses.
@@ -89,9 +95,11 @@ async function embeddedFilesOpenInPlace(reader, { files }) {
   await until('the picture is drawn', () => image.evaluate((one) => one.naturalWidth > 0));
   // A browser without a viewer for PDFs gets only the link and the download.
   if (await reader.page.evaluate(() => navigator.pdfViewerEnabled)) await reader.page.getByTitle('Gastroscopy report').waitFor();
-  assert.equal(await reader.link('Open in a window of its own').count(), 2);
+  assert.equal(await reader.link('Open in a window of its own').count(), 4);
   const saved = await reader.saves(() => reader.press('Download: Gastroscopy report'));
   assert.deepEqual([saved.name, readFileSync(saved.path)], ['Gastroscopy report.pdf', pdf]);
+  for (const [title, ending] of Object.entries({ 'Cardiology letter.pdf.hta': '.pdf', 'Echo report.pdf.exe': '.pdf', 'ECG.svg': '.txt' }))
+    assert.equal((await reader.saves(() => reader.press(`Download: ${title}`))).name, title + ending);
 }
 
 await runAndReset(net, async () => {

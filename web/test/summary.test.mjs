@@ -1,4 +1,4 @@
-// What the Summary and the timeline make of medicines, stays, open orders and reports, and how an attachment is named.
+// What the Summary and the timeline make of medicines, stays, open orders and reports.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chart, entry, line, shown } from "./chart_fixture.mjs";
@@ -6,7 +6,6 @@ import { load } from "./load.mjs";
 
 const { drawChart, drawRecord, drawRecordList, drawRow, drawSummary } = await load("../test/draw.tsx");
 const { timelineRows } = await load("doctor/chart/timeline_rows.ts");
-const { fileName, typeOfAttachment } = await load("records/file_types.ts");
 
 const listed = (headline, more) => line(headline, { detail: "", status: "current", is_on_summary: true, ...more });
 const past = { date: "2020-09-22", when: "2020-09-22" };
@@ -109,14 +108,4 @@ test("a list marks a record of the patient's own, and not one from a hospital's 
   const record = { hospital: "h1", place: "1.1", heading: "Sodium", date: "2026-03-01", status: "current", excerpts: [] };
   assert.match(drawRecordList([{ ...record, origin: "patient" }]).text, /Provided by the patient/);
   assert.doesNotMatch(drawRecordList([{ ...record, origin: "system" }]).text, /system/);
-});
-
-test("an attachment's download has the ending of its type, once", () => {
-  const nameOf = (title, declared, text = "") => fileName(title, typeOfAttachment(declared, Buffer.from(text)));
-  assert.equal(nameOf("Gastroscopy report", "Application/PDF; name=x"), "Gastroscopy report.pdf");
-  assert.equal(nameOf("Report of 3.5.2026", "application/octet-stream", "%PDF-1.4"), "Report of 3.5.2026.pdf");
-  assert.equal(nameOf("Slide", "image/tiff"), "Slide.tiff");
-  for (const [title, type] of Object.entries({ "scan.PDF": "application/pdf", "a.jpeg": "image/jpeg", Data: "application/x-lab" })) {
-    assert.equal(nameOf(title, type), title);
-  }
 });

@@ -217,7 +217,8 @@ struct ViewAttachment {
   std::string title;
   std::string type;
   std::string data;  // base64; empty if the file is elsewhere
-  CADUCEUS_KEYS(ViewAttachment, title, type, data);
+  std::string file_name;  // for a download
+  CADUCEUS_KEYS(ViewAttachment, title, type, data, file_name);
 };
 
 struct ViewEntry {

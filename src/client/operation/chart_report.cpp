@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "client/operation/file_names.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/lines/series.h"
 #include "core/clinical/merge/patient_statements.h"
@@ -267,8 +268,10 @@ ViewEntry view_entry(const clinical::Formatter& format, const Entry& entry, cons
     const bool is_rtf = file.media_type == clinical::rtf_media_type;
     const Bytes text = is_rtf || clinical::is_text_type(file.media_type) ? from_base64(data).value_or(Bytes()) : Bytes();
     if (const std::string words = is_rtf ? clinical::rtf_text(as_text(text)) : ""; !words.empty())
-      made.attachments.push_back({file.title, "text/plain; charset=utf-8", to_base64(as_bytes(words))});
-    made.attachments.push_back({file.title, clinical::shown_media_type(file.media_type, as_text(text)), data});
+      made.attachments.push_back(
+          {file.title, "text/plain; charset=utf-8", to_base64(as_bytes(words)), harmless_file_name(file.title, "text/plain")});
+    made.attachments.push_back(
+        {file.title, clinical::shown_media_type(file.media_type, as_text(text)), data, harmless_file_name(file.title, file.media_type)});
   }
   return made;
 }

@@ -243,7 +243,7 @@ export function OwnCardPage() {
   if (!status) return error ? <Troubles of={{ error }} /> : <Loading />;
   const code = status.card_code.toUpperCase(); // a capital takes less room in a QR code than a small letter
   const digits = code.match(/../g) ?? [];
-  const saveFile = () => save(new Blob([Uint8Array.from(digits, (two) => parseInt(two, 16))]), "card");
+  const saveFile = () => save(new Blob([Uint8Array.from(digits, (two) => parseInt(two, 16))]), "card.bin");
   return (
     <Page title={say("own_card")} up={["sharing"]}>
       <p>{say("own_card_why")}</p>

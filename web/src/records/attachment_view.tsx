@@ -8,13 +8,13 @@ import { say, tell } from "../words/records.ts";
 import type { Attachment } from "./chart.ts";
 import { decodeBase64, textOf } from "./documents.ts";
 import { DrawnFile } from "./drawn_file.tsx";
-import { fileName, isDrawn, typeOfAttachment } from "./file_types.ts";
+import { bareType, isDrawn } from "./file_types.ts";
 
 export function AttachmentView({ of: file }: { of: Attachment }) {
   const bytes = useMemo(() => decodeBase64(file.data), [file.data]);
   const title = file.title || say("file");
   if (!bytes) return <p class="quiet">{tell(file.data ? "file_damaged" : "elsewhere", { title })}</p>;
-  const type = typeOfAttachment(file.type, bytes);
+  const type = bareType(file.type);
   const text = !isDrawn(type) && textOf(bytes, file.type);
   if (text)
     return (
@@ -23,7 +23,7 @@ export function AttachmentView({ of: file }: { of: Attachment }) {
       </p>
     );
   const download = (
-    <Button icon="download" onPress={() => save(new Blob([bytes], { type: "application/octet-stream" }), fileName(title, type))}>
+    <Button icon="download" onPress={() => save(new Blob([bytes], { type: "application/octet-stream" }), file.file_name)}>
       {tell("download_file", { title, size: formatSize(bytes.length) })}
     </Button>
   );

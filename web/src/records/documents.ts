@@ -11,7 +11,7 @@ export function decodeBase64(data: string): Uint8Array<ArrayBuffer> | undefined 
 }
 
 // The parser's document runs no script and loads nothing.
-function withoutMarkup(html: string): string {
+export function withoutMarkup(html: string): string {
   // HTML would take the rest of a page for the content of XHTML's empty <title/>.
   const page = new DOMParser().parseFromString(html.replace(/\s+/g, " ").replace(/<(style|script|title)\b[^<>]*\/>/gi, ""), "text/html");
   for (const one of page.querySelectorAll("style, script, title")) one.remove();

@@ -9,7 +9,7 @@ import { say as sayCommon } from "../words/common.ts";
 import { language } from "../words/language.ts";
 import { say } from "../words/records.ts";
 import type { Shown } from "./chart.ts";
-import { type FileText, readText } from "./documents.ts";
+import { type FileText, readText, withoutMarkup } from "./documents.ts";
 import { DrawnFile } from "./drawn_file.tsx";
 import { bareType, isDrawn, typeByEnding } from "./file_types.ts";
 import { RecordView } from "./record_view.tsx";
@@ -48,7 +48,7 @@ export function RecordContent({ what, title, mediaType = typeByEnding(what), int
       ) : (
         <>
           {notice}
-          {type.startsWith("text/") && type !== "text/html" ? <TextFile what={what} /> : <p>{say("not_shown")}</p>}
+          {type.startsWith("text/") ? <TextFile what={what} /> : <p>{say("not_shown")}</p>}
         </>
       )}
       {offersDownload && (
@@ -111,6 +111,9 @@ function Fetched<Value>({ load, show, meanwhile }: FetchedInput<Value>) {
 
 const mostText = 200_000; // bytes
 
+// A web page is saved as a text file, so neither its name nor its media type need say what it is.
+const isWebPage = (text: string) => /^\s*<.*<\/?(html|body|div|p|table)\b/is.test(text.slice(0, 20_000));
+
 function TextFile({ what }: { what: string }) {
   const show = ({ text, isWhole }: FileText) =>
     text === undefined ? (
@@ -118,7 +121,7 @@ function TextFile({ what }: { what: string }) {
     ) : (
       <>
         <pre dir="auto" tabIndex={0}>
-          {text}
+          {isWebPage(text) ? withoutMarkup(text) : text}
         </pre>
         {!isWhole && <p class="quiet">{say("only_beginning")}</p>}
       </>

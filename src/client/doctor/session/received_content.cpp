@@ -1,10 +1,9 @@
 #include "client/doctor/session/received_content.h"
 
 #include <algorithm>
-#include <array>
-#include <utility>
 
 #include "client/doctor/session/readable_records.h"
+#include "client/operation/file_names.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/read/original.h"
 #include "host/fhir/file.h"
@@ -13,99 +12,6 @@
 
 namespace caduceus {
 namespace {
-
-using Ending = std::pair<std::string_view, std::string_view>;
-
-// Of each media type the usual ending first, then others that titles have.
-constexpr auto by_type = std::to_array<Ending>({
-    {"application/pdf", ".pdf"},
-    {"application/json", ".json"},
-    {"application/dicom", ".dcm"},
-    {"application/rtf", ".rtf"},
-    {"application/hl7-v3+xml", ".xml"},
-    {"application/fhir+xml", ".xml"},
-    {"application/xml", ".xml"},
-    {"application/gzip", ".gz"},
-    {"application/x-7z-compressed", ".7z"},
-    {"application/vnd.rar", ".rar"},
-    {"application/x-bzip2", ".bz2"},
-    {"application/x-xz", ".xz"},
-    {"application/x-tar", ".tar"},
-    {"application/msword", ".doc"},
-    {"application/vnd.ms-excel", ".xls"},
-    {"application/vnd.ms-powerpoint", ".ppt"},
-    {"application/vnd.ms-outlook", ".msg"},
-    {"application/vnd.openxmlformats-officedocument.wordprocessingml.document", ".docx"},
-    {"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", ".xlsx"},
-    {"application/vnd.openxmlformats-officedocument.presentationml.presentation", ".pptx"},
-    {"application/vnd.oasis.opendocument.text", ".odt"},
-    {"application/vnd.oasis.opendocument.spreadsheet", ".ods"},
-    {"application/vnd.oasis.opendocument.presentation", ".odp"},
-    {"application/epub+zip", ".epub"},
-    {"image/png", ".png"},
-    {"image/jpeg", ".jpg"},
-    {"image/jpeg", ".jpeg"},
-    {"image/gif", ".gif"},
-    {"image/tiff", ".tif"},
-    {"image/tiff", ".tiff"},
-    {"image/webp", ".webp"},
-    {"image/jp2", ".jp2"},
-    {"image/jxl", ".jxl"},
-    {"image/avif", ".avif"},
-    {"image/heic", ".heic"},
-    {"image/heif", ".heif"},
-    {"image/svg+xml", ".svg"},
-    {"audio/mpeg", ".mp3"},
-    {"audio/aac", ".aac"},
-    {"audio/amr", ".amr"},
-    {"audio/flac", ".flac"},
-    {"audio/ogg", ".ogg"},
-    {"audio/wav", ".wav"},
-    {"audio/x-caf", ".caf"},
-    {"audio/mp4", ".m4a"},
-    {"video/mp4", ".mp4"},
-    {"video/3gpp", ".3gp"},
-    {"video/quicktime", ".mov"},
-    {"video/webm", ".webm"},
-    {"video/webm", ".mkv"},
-    {"video/mpeg", ".mpg"},
-    {"video/mpeg", ".mpeg"},
-    {"video/x-ms-wmv", ".wmv"},
-    {"video/x-msvideo", ".avi"},
-    {"message/rfc822", ".eml"},
-    {"text/calendar", ".ics"},
-    {"text/csv", ".csv"},
-    {"text/html", ".html"},
-    {"text/html", ".htm"},
-    {"text/tab-separated-values", ".tsv"},
-    {"text/vcard", ".vcf"},
-});
-
-// Endings by which a double click runs the file, on any usual system.
-constexpr auto runs = std::to_array<std::string_view>({
-    ".action",  ".apk", ".app", ".appimage", ".application", ".bash", ".bat",  ".chm",    ".class",    ".cmd",  ".com",
-    ".command", ".cpl", ".deb", ".desktop",  ".dll",         ".dmg",  ".exe",  ".gadget", ".hta",      ".img",  ".inf",
-    ".ins",     ".iso", ".jar", ".js",       ".jse",         ".lnk",  ".mjs",  ".msc",    ".msi",      ".msix", ".msp",
-    ".out",     ".php", ".pif", ".pkg",      ".pl",          ".ps1",  ".psm1", ".py",     ".pyw",      ".rb",   ".reg",
-    ".rpm",     ".run", ".scf", ".scpt",     ".scr",         ".sct",  ".sh",   ".sys",    ".terminal", ".url",  ".vb",
-    ".vbe",     ".vbs", ".vhd", ".vhdx",     ".workflow",    ".ws",   ".wsf",  ".wsh",    ".xll",      ".zsh",
-});
-
-// The title's own ending in small letters, as ".png"; empty when it has none that may be used.
-std::string own_ending(std::string_view title) {
-  title = title.substr(0, title.find_last_not_of(" \t\r\n") + 1);
-  const std::size_t dot = title.rfind('.');
-  if (dot == std::string_view::npos || dot == 0) return {};
-  std::string ending(title.substr(dot));
-  bool has_letter = false;
-  for (char& one : ending) {
-    if (one >= 'A' && one <= 'Z') one = static_cast<char>(one - 'A' + 'a');
-    has_letter = has_letter || (one >= 'a' && one <= 'z');
-  }
-  const bool is_plain = ending.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789", 1) == std::string::npos;
-  if (!is_plain || !has_letter || ending.size() < 3 || ending.size() > 9) return {};
-  return std::ranges::find(runs, ending) == runs.end() ? ending : std::string();
-}
 
 constexpr std::size_t telling_bytes = 4096;  // bytes that tell the media type
 
@@ -117,14 +23,7 @@ bool is_below(const std::filesystem::path& folder, const std::filesystem::path& 
 }  // namespace
 
 std::string ending_of(ByteView beginning, std::string_view title) {
-  std::string own = own_ending(title);
-  const std::string type = fhir::media_type_of(beginning, "record" + own);
-  if (std::ranges::find(by_type, Ending(type, own)) != by_type.end()) return own;
-  const auto usual = std::ranges::find(by_type, type, &Ending::first);
-  if (usual != by_type.end()) return std::string(usual->second);
-  // Plain text, archives and unknown bytes may be anything that the title says.
-  if (!own.empty()) return own;
-  return type == "text/plain" ? ".txt" : type == "application/zip" ? ".zip" : ".bin";
+  return std::string(harmless_ending(title, fhir::media_type_of(beginning, one_line(title))));
 }
 
 bool is_for_copies(const DoctorSession& session, const std::filesystem::path& out) {
@@ -187,7 +86,8 @@ Result<RecordContent> received_content(DoctorSession& session, const std::string
   const auto file = find_received(session.folder(), path);
   if (!file) return failure("there is no such file among the records that you fetched: {0}"_t, {one_line(path)});
   const std::string name = file->filename().string();
-  if (may_read || is_for_copies(session, file->parent_path())) {
+  const bool is_copy = is_for_copies(session, file->parent_path());
+  if (may_read || is_copy) {
     TRY_VOID(check_may_read(session));
     const TokenTerms everybody;
     std::vector<ReadableRecord> readable = readable_records(session.step(), ReaderTerms::of(session, everybody));
@@ -204,6 +104,8 @@ Result<RecordContent> received_content(DoctorSession& session, const std::string
   if (!bytes) return failure("cannot read {0}, or it changed meanwhile"_t, {name});
   RecordContent content{{}, name, Bytes(bytes->expose().begin(), bytes->expose().end())};
   content.media_type = fhir::media_type_of(ByteView(content.bytes).first(std::min(telling_bytes, content.bytes.size())), *file);
+  // A copy of the doctor's own record, or one that an earlier release fetched, may have any ending.
+  if (is_copy) content.file_name = harmless_file_name(name, content.media_type);
   return content;
 }
 

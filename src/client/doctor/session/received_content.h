@@ -13,11 +13,7 @@
 
 namespace caduceus {
 
-// Returns ".pdf", ".csv", … by what the record begins with, and by its title's own ending where the bytes leave that
-// open; ".bin" when neither says anything.
-//
-// The title is another's text. Of it at most eight small letters and digits are taken, which cannot name another
-// folder, nor turn the reading direction; and no ending that makes a system run the file.
+// Returns harmless_ending() for the media type that the record's first bytes show.
 [[nodiscard]] std::string ending_of(ByteView beginning, std::string_view title);
 
 // The folder in a doctor's folder that his pages' records go to.

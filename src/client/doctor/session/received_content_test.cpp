@@ -28,7 +28,7 @@ TEST(record_ending, is_the_titles_own_where_the_bytes_do_not_tell) {
   EXPECT_EQ(ending("sodium,140\n", "lab values.csv"), ".csv");
   EXPECT_EQ(ending("He slept well.", "notes.txt "), ".txt");
   EXPECT_EQ(ending("10:02 on", "2026-03-01 pump.log"), ".log");
-  EXPECT_EQ(ending(unknown, "heart.scp"), ".scp");
+  EXPECT_EQ(ending(unknown, "heart.docx"), ".docx");
   EXPECT_EQ(ending(unknown, "heart"), ".bin");
   EXPECT_EQ(ending(unknown, "version 1.2"), ".bin");
 }
@@ -44,6 +44,9 @@ TEST(record_ending, runs_nothing) {
   EXPECT_EQ(ending(unknown, "photo.png.exe"), ".bin");
   EXPECT_EQ(ending("rm -r", "photo.SH"), ".txt");
   EXPECT_EQ(ending("[Desktop Entry]", "photo.desktop"), ".txt");
+  EXPECT_EQ(ending(unknown, "viewer.jnlp"), ".bin");
+  EXPECT_EQ(ending("<html><script>a</script></html>", "letter.html"), ".txt");
+  EXPECT_EQ(ending("<svg><script>a</script></svg>", "ECG.svg"), ".txt");
 }
 
 class ReceivedContent : public testing::Test {

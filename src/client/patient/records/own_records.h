@@ -43,13 +43,8 @@ using Corrections = std::map<TransactionHash, Correction>;  // by the htxM of th
 // Returns "replaced by h1:3.1", "withdrawn by the doctor or hospital", or nothing.
 [[nodiscard]] std::string correction_in_words(Language language, const Corrections& all, const TransactionHash& htxm);
 
-// Returns the usual ending of a media type, ".pdf", or nothing where there is none.
-[[nodiscard]] std::string_view ending_of_type(std::string_view media_type);
-
 // Names a record's file so that a person recognises it, and a double click opens it.
-// Returns "2026-11-30 h1 1.25 wound photo.png". The title is another's text: what a file system or a shell does not
-// take becomes a space, and the name has at most 200 bytes. An ending that the title has already is not doubled. Where
-// the type has none, the title's counts if it is one of a document, else it is ".bin".
+// Returns "2026-11-30 h1 1.25 wound photo.png", by harmless_file_name().
 [[nodiscard]] std::string record_file_name(std::string_view date, std::string_view hospital, std::string_view place, std::string_view title,
                                            std::string_view media_type);
 
