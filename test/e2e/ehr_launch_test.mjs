@@ -8,7 +8,7 @@ import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { HospitalWithEhr } from './ehr/hospital.mjs';
 import { linksEnd, readerBesideThePassphrase, sharedComputer, wrongLaunches, wrongLinks, wrongSettings } from './ehr/refusals.mjs';
-import { searchByNumber } from './ehr/searches.mjs';
+import { readAfterWrite, searchByNumber } from './ehr/searches.mjs';
 import { Person } from './pages/person.mjs';
 
 const net = new HospitalWithEhr(forTest('ehr-launch'));
@@ -213,6 +213,7 @@ await runAndReset(net, async () => {
   await net.settle();
   await step(wrongSettings);
   await step(searchByNumber);
+  await step(readAfterWrite);
   browser = await openBrowser();
   try {
     await step(withThePassphrase);

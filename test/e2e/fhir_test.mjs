@@ -108,7 +108,11 @@ async function write(agent, token, name, count) {
   return patient.id;
 }
 
-const plain = (resource) => JSON.stringify(resource, (key, value) => (['id', 'meta', 'reference', 'identifier'].includes(key) ? undefined : value));
+// A narrative is served with its words, and without its markup.
+const plain = (resource) => JSON.stringify(resource, (key, value) => {
+  if (key === 'div') return value.replace(/<[^>]*>|\s/g, '');
+  return ['id', 'meta', 'reference', 'identifier'].includes(key) ? undefined : value;
+});
 
 // Another doctor reads all of it, and nothing is lost on the way.
 async function readAll(agent, name, id) {
@@ -284,6 +288,24 @@ async function silence(net, writer, reader, token, patient) {
   expect(range.status === 206 && range.text.length === 3, `${range.status}: ${range.text}`);
 }
 
+// One search finds out that a hospital hangs. The next ones name the gap without waiting, except when the agent tries it again.
+async function hanging(agent, id) {
+  const token = await agent.token('a ward with many screens', 'read'), { pid } = net.daemon('h1');
+  process.kill(pid, 'SIGSTOP');
+  try {
+    const waits = [];
+    for (let i = 0; i < 12; i++) {
+      const began = performance.now();
+      const { text } = await agent.must(200, `AllergyIntolerance?patient=${id}`, { token });
+      waits.push(Math.round(performance.now() - began));
+      expect(/has not confirmed its records|has not answered|urgent records of/.test(text), text);
+    }
+    expect(waits.filter((ms) => ms > 4000).length <= 3, `the searches took ${waits} ms`);
+  } finally {
+    process.kill(pid, 'SIGCONT');
+  }
+}
+
 async function step(title, work) {
   const began = Date.now();
   const result = await work();
@@ -318,6 +340,7 @@ async function main() {
   await step('a hospital that does not answer', () => silence(net, writer, reader, token, ids['pat-b']));
   await step('an emergency', () => emergency(net, reader));
   await step('a consent that has ended', () => endedConsent(reader, ids['pat-b']));
+  await step('a hospital that hangs', () => hanging(reader, ids['pat-a']));
   await step('stopped as soon as it has spoken', stoppedAtOnce);
   await step('from other computers by TLS alone', elsewhere);
   for (const agent of agents) await agent.stop();

@@ -200,7 +200,8 @@ void DoctorFhirService::run(const std::shared_ptr<Asked>& asked, SessionWork::Ne
     // A token that was revoked meanwhile gets nothing.
     if (const auto token = authorise(asked->bearer, asked->request.language); !token) done = tl::unexpected(token.error());
     asked->send(done ? *std::move(done) : fhir_response(done.error()));
-    if (needs == SessionWork::Needs::network) settings_.tell_news();
+    // The next round announces what a read has brought, so that searches do not make the doctor's pages reload.
+    if (!asked->request.body.empty()) settings_.tell_news();
   };
   if (!settings_.add_job(needs, std::move(job))) asked->send(fhir_response(too_many_requests(asked->request.language)));
 }

@@ -10,10 +10,10 @@
 #include "core/crypto/answer.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/doctor/records/catalogue_grants.h"
-#include "core/roles/doctor/records/doctor_restore.h"
 #include "host/fhir/bundle.h"
 #include "host/store/durable_file.h"
 #include "servers/fhir_service/fhir_reader.h"
+#include "servers/fhir_service/fhir_search.h"
 #include "servers/fhir_service/record_resources.h"
 #include "servers/fhir_service/resource_cautions.h"
 
@@ -107,21 +107,17 @@ std::vector<ReadableRecord> records_to_bring(const AgentView& view, bool is_sear
 
 bool has_failed(const roles::agent::Right& right) { return right.listing.contact == roles::agent::Contact::failed; }
 
-// Says whether the agent's rounds have not listed the chart lately. A hospital that is known to be silent does not count.
-bool awaits_listing(const AgentView& view, const Identity& patient) {
-  constexpr std::uint64_t lately = 120'000;  // ms
+// Says whether no hospital of the chart, nor the doctor's own, answered the last time. The agent's rounds go on asking them.
+bool is_cut_off(const AgentView& view, const Identity& patient) {
   std::vector<roles::agent::Right> rights = roles::agent::rights_of(view.tables, patient);
   std::erase_if(rights, [&](const roles::agent::Right& one) { return !one.is_in_force(view.now); });
-  const bool is_home_silent = std::ranges::any_of(
-      rights, [](const roles::agent::Right& one) { return one.kind == roles::agent::RightKind::authorship && has_failed(one); });
-  const bool has_team = std::ranges::any_of(rights, [](const roles::agent::Right& one) { return one.grant.is_team; });
-  if (!has_team && !is_home_silent && view.tables.get(roles::care_team_patients, patient)) return true;
-  const bool is_restored = view.tables.get(roles::restore_time, Byte{0}).has_value();
-  return std::ranges::any_of(rights, [&](const roles::agent::Right& one) {
-    if (one.listing.is_loading()) return true;
-    if (one.kind == roles::agent::RightKind::authorship) return is_restored && one.listing.contact == roles::agent::Contact::none;
-    return !has_failed(one) && !one.listing.is_older && distance(roles::agent::confirmed_at(view.tables, one), view.now) > lately;
-  });
+  return std::ranges::count(rights, roles::agent::RightKind::authorship, &roles::agent::Right::kind) > 0 &&
+         std::ranges::all_of(rights, [](const roles::agent::Right& one) { return has_failed(one) && !one.listing.refusal; });
+}
+
+bool has_unlisted_pages(const AgentView& view, const Identity& patient) {
+  return std::ranges::any_of(roles::agent::rights_of(view.tables, patient),
+                             [&](const roles::agent::Right& one) { return one.is_in_force(view.now) && one.listing.is_loading(); });
 }
 
 // Returns whether it has fetched one page of a long history. A list grant is not split, since each of its requests spends a use.
@@ -167,16 +163,15 @@ const ReadableRecord* FhirChart::find(const std::string& id) const {
   return found == view_.records.end() ? nullptr : &*found;
 }
 
-// The agent's rounds keep charts current, so most requests wait for no hospital.
 FhirResult<void> FhirChart::refresh() {
   std::set<Identity> stale = scope_.patients.items.empty() ? std::set<Identity>() : known_patients(view_);
   for (const Identity& patient : stale) session_.open_charts.note(patient, view_.now);
-  std::erase_if(stale, [&](const Identity& patient) { return !awaits_listing(view_, patient); });
-  if (stale.empty()) return {};
+  std::erase_if(stale, [&](const Identity& patient) { return is_cut_off(view_, patient); });
+  if (stale.empty() || !request_.parameter(FhirSearch::next_page).empty()) return {};
   if (asks_ == Asks::nobody) return tl::unexpected(FhirRefusal{needs_hospitals, {}, {}, {}, {}});
   std::vector<Message> unanswered;  // The chart names these hospitals.
   for (const Identity& patient : stale) {
-    if (refresh_page(session_, patient, unanswered, RefreshDepth::summary).has_more || awaits_listing(view_, patient))
+    if (refresh_page(session_, patient, unanswered, RefreshDepth::summary).has_more || has_unlisted_pages(view_, patient))
       refresh_chart(session_, patient, unanswered, RefreshDepth::rights);
   }
   look_anew();

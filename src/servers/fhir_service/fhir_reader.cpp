@@ -240,6 +240,7 @@ class FhirReader {
     chart_.look_at(scope);
     if (type == "Patient" && !search.includes.empty()) chart_.look_at(matching_patients(search.filters));
     if (needs_records) TRY_VOID(chart_.bring());
+    if (!needs_records && is_scoped && (types.contains("DocumentReference") || types.contains("Provenance"))) TRY_VOID(chart_.refresh());
     std::vector<ServedResource> all;
     if (!search.includes.empty()) types.insert({"Patient", "DocumentReference"});
     for (const std::string& one : types) append(all, one == "Patient" && one == type ? searched_patients(search.filters) : own(one));

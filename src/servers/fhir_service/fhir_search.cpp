@@ -9,8 +9,6 @@
 namespace caduceus {
 namespace {
 
-constexpr std::string_view next_page = "_after";
-
 std::string query_of(const FhirParameters& parameters) {
   std::string query;
   for (const auto& [name, value] : parameters)
@@ -118,7 +116,7 @@ std::vector<std::pair<std::string, const ServedResource*>> matches_of(const Fhir
 
 FhirJson link_of(const FhirSearch& search, const std::string& base, std::string_view relation, const std::string& after) {
   FhirParameters parameters = search.applied;
-  if (!after.empty()) parameters.emplace_back(next_page, after);
+  if (!after.empty()) parameters.emplace_back(FhirSearch::next_page, after);
   return {{"relation", relation}, {"url", base + "/" + search.path + query_of(parameters)}};
 }
 

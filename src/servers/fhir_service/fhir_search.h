@@ -10,6 +10,7 @@ using FhirParameters = std::vector<std::pair<std::string, std::string>>;  // dec
 
 struct FhirSearch {
   static constexpr std::size_t usual_count = 100, most_count = 1000;  // resources a page
+  static constexpr std::string_view next_page = "_after";  // the parameter that every page but the first has
 
   struct Include {
     std::string source;  // the type that refers

@@ -50,7 +50,9 @@ void SessionWork::stop() {
 void SessionWork::work(Queue& queue) {
   std::unique_lock lock(queues_);
   while (!is_stopped_) {
-    const bool is_round = queue.jobs.empty() && Clock::now() >= queue.next_round;
+    // A round lets jobs go first, but a steady stream of searches must not keep the mail from being read.
+    const auto delay = queue.jobs.empty() ? std::chrono::milliseconds(0) : 2 * every_;
+    const bool is_round = queue.emergencies == 0 && Clock::now() - delay >= queue.next_round;
     if (!queue.jobs.empty() || is_round) {
       const Job job = is_round ? round_ : std::move(queue.jobs.front());
       if (!is_round) queue.jobs.pop_front();

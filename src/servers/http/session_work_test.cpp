@@ -79,6 +79,18 @@ TEST(session_work, emergencies_pass_a_full_queue_in_their_own_order) {
   EXPECT_EQ(before_others.get_future().get(), "12");
 }
 
+TEST(session_work, does_rounds_although_the_queue_is_never_empty) {
+  Counted session;
+  std::atomic<int> rounds = 0;
+  SessionWork work(session, milliseconds(5), [&](const Result<void>&) { ++rounds; });
+  SessionWork::Job again = [&](const Result<void>&) { static_cast<void>(work.add(Needs::network, again)); };
+  EXPECT_TRUE(work.add(Needs::network, again));
+  work.start();
+  for (int i = 0; i < 1'000 && rounds < 3; ++i) std::this_thread::sleep_for(milliseconds(5));
+  work.stop();
+  EXPECT_GE(rounds, 3);
+}
+
 TEST(session_work, does_rounds_and_refuses_too_much) {
   Counted session;
   std::atomic<int> rounds = 0;

@@ -1,4 +1,5 @@
 // A record number finds its patient over FHIR and on the command line, and no empty answer comes without a warning.
+// A search has what was just written, and none of its sender's markup.
 import assert from 'node:assert/strict';
 import { medplumClient, smartClient } from '../../../tools/fhir_clients.mjs';
 import { Agent, resourcesOf } from '../fhir/agent.mjs';
@@ -86,4 +87,55 @@ export async function searchByNumber(net) {
   const log = JSON.stringify(await net.desk('staff-log', '--action', 'find-by-number'));
   for (const words of ['dr-kim.h1', 'result=found', 'result=nobody', 'result=conflict']) assert.ok(log.includes(words), log);
   assert.doesNotMatch(log, /\b7010\b/);
+}
+
+const active = /<script|onerror|javascript:/;
+const allergyWithMarkup = (name, patient) => ({
+  resourceType: 'AllergyIntolerance',
+  text: {
+    status: 'generated',
+    div: `<div xmlns="http://www.w3.org/1999/xhtml">${name} <script>a()</script><img src="x" onerror="b()"/><a href="javascript:c()">rash</a></div>`,
+  },
+  patient,
+  code: { text: name },
+});
+function assertPlainNarrative(text, name, where) {
+  assert.ok(text.includes(`>${name} rash</div>`), `${where} lacks ${name}: ${text}`);
+  assert.doesNotMatch(text, active, where);
+}
+
+export async function readAfterWrite(net) {
+  const eva = (...args) => net.of('eva', 'patient', ...args);
+  const registered = ['--known-as', 'Eva Lund', '--born', '1970-01-02', '--number', '7600'];
+  await eva('start', (await net.desk('invite', '--role', 'patient', ...registered)).invitation);
+  const upload = net.file('export.json', JSON.stringify(allergyWithMarkup('Shellfish', { reference: 'Patient/p' })));
+  await eva('document', 'add', upload, '--hospital', 'h1', '--title', 'Export');
+  assertPlainNarrative((await eva('summary', '--proposed', '--inline-ips')).inline_ips, 'Shellfish', "the patient's IPS");
+  await net.share('eva');
+
+  const kim = await new BareBrowser(net).signIn('dr-kim');
+  const { token } = (await kim.call('token-make', { name: 'ward', may: ['read'] })).json.report;
+  const portal = Object.assign(new Agent(), { base: `${net.portal}/fhir/R4` });
+  const get = (path) => portal.must(200, path, { token });
+  const feed = Object.assign(new Agent(), { base: `http://127.0.0.1:${net.port + 49}/fhir/R4` });
+  const sender = (await net.desk('token', 'make', '--name', 'allergy-clinic')).token;
+  const send = async (name) => {
+    const body = allergyWithMarkup(name, { identifier: { system, value: '7600' } });
+    assert.doesNotMatch((await feed.must(201, 'AllergyIntolerance', { method: 'POST', token: sender, body })).text, active);
+  };
+
+  const [{ id }] = resourcesOf((await get(`Patient?identifier=${system}|7600`)).body);
+  const search = `AllergyIntolerance?patient=${id}`;
+  for (const [name, path] of Object.entries({ Kiwi: search, Iodine: `Patient/${id}/$summary`, Sesame: `Patient/${id}/$everything` })) {
+    assertPlainNarrative((await get(path)).text, 'Shellfish', path);
+    await send(name);
+    assertPlainNarrative((await get(path)).text, name, path);
+  }
+  await send('Nickel');
+  assert.equal(resourcesOf((await get(`DocumentReference?patient=${id}`)).body).length, 5);
+
+  const kiwi = resourcesOf((await get(search)).body).find((one) => one.code.text === 'Kiwi');
+  assertPlainNarrative((await get(`AllergyIntolerance/${kiwi.id}`)).text, 'Kiwi', 'a read by id');
+  assert.match((await get(`Bundle/${kiwi.meta.source.split('/').at(-1)}`)).text, active, 'a whole record keeps its bytes');
+  await kim.house('sign-out');
 }
