@@ -21,8 +21,8 @@ TEST(plain_narratives, keep_the_words_and_lines_of_a_resource_its_sections_and_w
 }
 
 TEST(plain_narratives, leave_all_else_as_it_was_written) {
-  const std::string others = R"({"value": 4.10,"note":["div","\"div\":\"<b>x</b>\""],"code":{"text":"div"},"divider":"<hr/>"})";
-  EXPECT_EQ(with_plain_narratives(others), others);
+  const std::string sent = R"({"value": 4.10,"note":["div","\"div\":\"<b>x</b>\""],"code":{"text":"div"},"divider":"<hr/>"})";
+  EXPECT_EQ(with_plain_narratives(sent), sent);
 }
 
 TEST(plain_narratives, are_found_however_the_json_is_spelt) {
