@@ -8,6 +8,7 @@ import { eventually } from '../../tools/devnet/patience.mjs';
 import { run } from '../../tools/devnet/process.mjs';
 import { doctor, forTest, patient, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
+import { addByDeskCode } from './pages/desk_code.mjs';
 import { Person } from './pages/person.mjs';
 import { Town } from './pages/town.mjs';
 
@@ -136,12 +137,15 @@ async function theFormNamesTheStoringHospital({ clinician, id }) {
 }
 
 async function theReviewOffersTheHospital({ clinician, owner }) {
-  const add = owner.page.locator('main .card').getByRole('button', { name: /^(Add|添加)/ });
+  const add = owner.page.locator('main .card').getByRole('link', { name: /^(Add|添加)/ });
   await add.waitFor();
   await look(owner, 'review');
   await add.click();
-  await owner.page.locator('main .notice.good').waitFor();
+  await addByDeskCode(net, owner, 'h4');
   await look(owner, 'added');
+  await owner.to('Home');
+  await owner.button('Report it').waitFor();
+  await add.waitFor({ state: 'detached' });
   await clinician.page.reload();
   assert.equal((await clinician.reportOf('linked', () => clinician.press('Write a note'))).linked, true);
 }

@@ -2,7 +2,8 @@
 // told what to do when a hospital is down.
 //   node everyday_input_test.mjs BUILD; with SCREENSHOTS=FOLDER it saves the screens
 import assert from 'node:assert/strict';
-import { forTest, profiles } from '../../tools/devnet/world.mjs';
+import { forTest } from '../../tools/devnet/world.mjs';
+import { pasteDeskCode } from './pages/desk_code.mjs';
 import { runWithPhones, seesRecords } from './wallet/phones.mjs';
 import { Tab, TownWithWallets } from './wallet/town.mjs';
 
@@ -65,9 +66,9 @@ async function search(tab) {
   await look(tab, 'search');
 }
 
-async function addSilentHospital(tab, name, ...texts) {
+async function addSilentHospital(tab, code, ...texts) {
   await shows(tab, 'account/hospitals');
-  await tab.press(new RegExp(name));
+  await pasteDeskCode(tab, code);
   await shows(tab, 'account/hospitals', ...texts);
 }
 
@@ -92,9 +93,10 @@ await runWithPhones(net, async (newPhone, wrong) => {
   await east.recover(west.code.replace(/[!-~]/g, (one) => String.fromCharCode(one.charCodeAt(0) + 0xfee0)));
   await shows(east, 'health/records', '2024年12月15日', '2023年12月20日');
 
+  const { invitation } = await net.of('h2', 'hospital', 'invite', '--role', 'patient');
   await net.daemon('h2').stop();
-  await addSilentHospital(west, profiles.h2.name, 'cannot be reached', 'phone the hospital', 'Get help');
+  await addSilentHospital(west, invitation, 'cannot be reached', 'phone the hospital', 'Get help');
   await look(west, 'outage-en');
-  await addSilentHospital(east, profiles.h2['name-zh'], '暂时无法连接', '请致电医院');
+  await addSilentHospital(east, invitation, '暂时无法连接', '请致电医院');
   await look(east, 'outage-zh');
 });

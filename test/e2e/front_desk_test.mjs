@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { look } from './pages/both_languages.mjs';
+import { addByDeskCode } from './pages/desk_code.mjs';
 import { Person } from './pages/person.mjs';
 import { doctor } from './pages/town.mjs';
 import { openPhone, Tab, TownWithWallets } from './wallet/town.mjs';
@@ -41,12 +42,9 @@ async function inviteChild(clerk) {
 }
 
 async function addHospitals(phone) {
-  const { hospitals } = await net.of('h4', 'hospital', 'directory');
   await phone.account('hospitals');
-  await phone.press(`Add ${hospitals.at(-1).name.en}`);
-  await phone.sees('is now one of your hospitals');
+  await addByDeskCode(net, phone, 'h4');
   await look(phone, 'hospitals');
-  await phone.unfold('Paste it instead');
   const paste = (code) => phone.fill('Code or link', code).then(() => phone.press('Continue'));
   await paste('half a code');
   await phone.sees('it is incomplete');
@@ -54,7 +52,7 @@ async function addHospitals(phone) {
   await paste(await codeOf('h2', 'Tom Lee'));
   await phone.confirm('Use the code');
   await phone.confirm('Done');
-  await phone.page.waitForFunction(() => document.querySelectorAll('.addable-hospital button').length === 1);
+  await phone.page.waitForFunction(() => document.querySelectorAll('.linked-hospital').length === 3);
   const { patients } = await net.of('h2', 'hospital', 'patients');
   assert.deepEqual(
     patients.map((one) => [one.known_as, one.representative.name]),

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { until } from '../../tools/devnet/patience.mjs';
 import { desk, doctor, forTest, profiles, runAndReset } from '../../tools/devnet/world.mjs';
+import { addByDeskCode } from './pages/desk_code.mjs';
 import { openWithPin } from './pages/emergency.mjs';
 import { checkLegibility } from './pages/legibility.mjs';
 import { fixture } from './pages/long_history.mjs';
@@ -328,10 +329,9 @@ async function emergency() {
 }
 
 async function addHospital() {
-  await goal('add a hospital', 2, async () => {
+  await goal('add a hospital with a pasted code', 6, async () => {
     await app.follow('Add a hospital');
-    await main().locator('.addable-hospital button').first().click();
-    await main().locator('.notice.good').waitFor();
+    await addByDeskCode(net, app, desk);
   });
   await until('the app has two hospitals', async () => (await app.lastCall('status')).report.hospitals.length === 2);
 }

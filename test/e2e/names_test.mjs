@@ -6,6 +6,7 @@ import { fetch, share } from '../../tools/demo/consent.mjs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { forTest, profiles, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
+import { addByDeskCode } from './pages/desk_code.mjs';
 import { jargonOn } from './pages/jargon.mjs';
 import { markup, Person } from './pages/person.mjs';
 import { desk, patient, Town } from './pages/town.mjs';
@@ -75,9 +76,9 @@ async function onPages(browser) {
   await reader.look();
 
   await reader.go('account', 'hospitals');
+  await addByDeskCode(net, reader, 'h3');
+  await reader.sees(profiles.h3.name);
   await reader.sees(profiles.h3.address);
-  await reader.press(`Add ${profiles.h3.name}`);
-  await reader.sees(`${profiles.h3.name} is now one of your hospitals`);
   await reader.look();
 
   // The hospital that was just added would not do: until its records have loaded, the page reports that instead.

@@ -3,8 +3,9 @@ import { useState } from "preact/hooks";
 import type { ContinuingAccess } from "../api_types.ts";
 import { formatList, formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
+import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Dialog, Form, Notice, Tick, Troubles } from "../parts/index.ts";
-import { go } from "../route.ts";
+import { addressOf, go } from "../route.ts";
 import { lockName } from "../words/locks.ts";
 import { say, tell } from "../words/patient.ts";
 import { whyPending, whyStalled } from "./lock_change.tsx";
@@ -60,15 +61,16 @@ function EndAccessDialog({ of: access, status, onClose }: { of: ContinuingAccess
 
 // `hospital` is undefined once the patient has added it.
 export function AddEmergencyHospital({ hospital }: { hospital: string | undefined }) {
-  const [added, setAdded] = useState("");
-  if (added) return <Notice tone="good">{tell("emergency_hospital_added", { hospital: hospitalName(added) })}</Notice>;
   if (!hospital) return null;
   const name = { hospital: hospitalName(hospital) };
   return (
     <>
       <p>{tell("add_emergency_hospital_why", name)}</p>
+      <HospitalContact hospital={hospital} />
       <div class="actions">
-        <Button onPress={() => call("visit", { hospital }).then(() => setAdded(hospital))}>{say("add_emergency_hospital", name)}</Button>
+        <a class="button" href={addressOf("account", "hospitals")}>
+          {say("add_emergency_hospital", name)}
+        </a>
       </div>
     </>
   );

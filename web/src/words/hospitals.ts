@@ -9,14 +9,13 @@ export const { say, tell, table } = wordsOf({
     "Its doctors can then add to your records. You still choose what to share.",
     "添加后，该院医生即可为您书写病历。授权给谁仍由您决定。",
   ],
-  search_hospitals: ["Search by name or address", "按名称或地址搜索"],
-  no_hospital_found: ["No hospital matches.", "没有找到该医院。"],
-  add_one: ["Add", "添加"],
-  add_named: ["Add {hospital}", "添加{hospital}"],
   was_added: ["{hospital} is now one of your hospitals.", "已关联{hospital}。"],
 
   desk_code: ["Code from a front desk", "服务台的邀请码"],
-  desk_code_why: ["A code adds that hospital, or brings back your records there.", "用邀请码可以添加该医院，或取回您在该院的病历。"],
+  desk_code_why: [
+    "Ask its front desk for a code, so that your test results and letters arrive here. A code also brings back your records there.",
+    "请向该院服务台索取邀请码，检查结果和文书才能存入您的病历。用邀请码也可以取回您在该院的病历。",
+  ],
   scan_desk_code: ["Scan the code", "扫描邀请码"],
   paste_desk_code: ["Paste it instead", "改为粘贴"],
   code_or_link: ["Code or link", "邀请码或链接"],

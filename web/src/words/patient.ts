@@ -157,9 +157,8 @@ export const { say, tell, table } = wordsOf({
   remove_used_locks: ["Also stop accepting my {locks} in emergencies", "急救时不再接受我的{locks}"],
   remove_used_locks_why: ["The doctor could have kept a copy, and open your records again with it. You can add another finger later.", "医生可能留有副本，并用它再次打开您的病历。您以后可以另录一枚指纹。"],
   access_is_ending: ["It ends as soon as your change is active.", "您的更改生效后，访问即告终止。"],
-  add_emergency_hospital_why: ["{hospital} is not one of your hospitals, so its test results and later letters do not reach your records. If you add it, you still choose what to share.", "您尚未添加{hospital}，该院的检查结果和后续文书无法存入您的病历。添加后，授权给谁仍由您决定。"],
+  add_emergency_hospital_why: ["{hospital} is not one of your hospitals, so its test results and later letters do not reach your records. To add it, ask its front desk for a code. You still choose what to share.", "您尚未添加{hospital}，该院的检查结果和后续文书无法存入您的病历。如需添加，请向该院服务台索取邀请码。授权给谁仍由您决定。"],
   add_emergency_hospital: ["Add {hospital}", "添加{hospital}"],
-  emergency_hospital_added: ["You have added {hospital}. Ask its doctors to add what they found, such as a new allergy.", "已添加{hospital}。请让该院医生补写诊治情况，例如新发现的过敏。"],
 
   // Records.
   no_such_record: ["This record is not here", "这里没有这份病历"],
