@@ -135,10 +135,11 @@ async function importedHistoryWaitsForOneAnswer() {
 }
 
 async function theNightNurseSeesWhatHasChanged() {
-  const maud = { wallet: 'pat-b' };
+  const maud = { wallet: 'pat-b', name: 'Maud Ferris', born: '1939-09-02', number: '909' };
   const nurse = ['--role', 'doctor', '--name', 'kim.h2', '--full-name', 'Robin Kim', '--profession', 'nurse'];
   await net.of('kim', 'doctor', 'start', (await net.of('h2', 'hospital', 'invite', ...nurse)).invitation);
-  for (const hospital of ['h1', 'h2']) await app(maud, 'visit', '--hospital', hospital);
+  await app(maud, 'visit', '--hospital', 'h1');
+  await linkPatient(net, 'h2', maud);
   await doctor('dr-lee', maud, 'prescribe', '--medicine', 'Apixaban', '--dosage', '5 mg twice a day');
   await until('the wallet has the order', async () => (await app(maud, 'summary')).medicines.length > 0);
   const toTeam = ['grant', '--team', 'h2', '--days', '7', '--purpose', 'treatment'];

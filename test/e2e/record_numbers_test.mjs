@@ -173,6 +173,8 @@ async function namingAnEmergencyPatient(kim, look) {
 
   await kim.go('today');
   await kim.sees('Ask your privacy officer which doctor used emergency access');
+  await kim.sees('No medical record number.');
+  assert.equal(await kim.button('Mark as sent again').count(), 0);
   await kim.page.getByRole('table', { name: 'Records to send again' }).getByRole('link').click();
   await kim.press('Edit name and date of birth');
   await kim.fill("Patient's name", 'Eve Holm');

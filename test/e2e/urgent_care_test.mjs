@@ -315,26 +315,33 @@ async function aReportDeletesTheDoctorsCopies() {
 
 // Care that a hospital has not stored
 
-/** The family doctor's chart names the hospital as partial, and its front desk lists the patient, until it has imported that care. */
-async function expectGapUntilImport(who, hospital) {
-  const chart = async () => (await net.of(garcia, 'doctor', 'chart', '--patient', net.path(who.wallet, 'card'), '--lang', 'en')).summary;
-  const isListed = async () => JSON.stringify(await net.of(hospital, 'hospital', 'missing-care')).includes(who.identity);
+const familyChart = async (who) =>
+  (await net.of(garcia, 'doctor', 'chart', '--patient', net.path(who.wallet, 'card'), '--lang', 'en')).summary;
+const isListed = async (who, hospital) => JSON.stringify(await net.of(hospital, 'hospital', 'missing-care')).includes(who.identity);
+
+/** The family doctor's chart names the hospital as partial, and its front desk lists the patient. */
+async function expectGap(who, hospital) {
   await soon(`the chart names ${hospital} as partial`, async () => {
-    const { is_complete, medicines, ...rest } = await chart();
+    const { is_complete, medicines, ...rest } = await familyChart(who);
     assert.deepEqual([is_complete, sourceOf(rest, hospital).state, namesOf(medicines)], [false, 'partial', ['Rivaroxaban']]);
     assert.doesNotMatch(sourceOf(rest, hospital).text, /up to date/);
     assert.match(rest.sources.alert.text, /Records of care at .+ may be missing/);
   });
-  assert(await isListed(), 'the front desk does not list the patient');
+  assert(await isListed(who, hospital), 'the front desk does not list the patient');
+}
 
+async function expectGapUntilImport(who, hospital) {
+  await expectGap(who, hospital);
   await net.importFor(hospital, who, allergy(who, 'Iohexol'));
-  assert(!(await isListed()), 'the front desk still lists the patient');
+  assert(!(await isListed(who, hospital)), 'the front desk still lists the patient');
   // An emergency finds a hospital that was just added once its entry is final on MED, and a wallet does not report that.
   await soon('an emergency has the imported care', async () => {
     const later = await net.emergencyChart(chen, who);
     assert.deepEqual([namesOf(later.allergies), sourceOf(later, hospital)?.state], [['Iohexol'], 'current']);
   });
-  await soon('the family doctor is no longer warned', async () => assert.notEqual(sourceOf(await chart(), hospital).reason, 'removed'));
+  await soon('the family doctor is no longer warned', async () =>
+    assert.notEqual(sourceOf(await familyChart(who), hospital).reason, 'removed'),
+  );
 }
 
 const anaphylaxis = ['PV1|1|E|Emergency', 'AL1|1|DA|^Iohexol|SV|Anaphylaxis'];
@@ -353,6 +360,31 @@ async function careBeforeALinkIsAGap() {
   );
   await consent(net, garcia, tobias.wallet, { options: ['--follow'] });
   await expectGapUntilImport(tobias, 'h4');
+}
+
+async function aLinkWithoutANumberIsAGap() {
+  const selma = await net.admit('Selma', 'h2');
+  await net.send('h2', medicine(selma, 'Rivaroxaban'));
+  await net.giveCard(selma);
+  await app(selma, 'link', '--hospital', 'h4');
+  const ownSource = async (...options) => sourceOf(await app(selma, 'summary', ...options), 'h4');
+  assert.equal((await ownSource('--offline')).state, 'partial');
+  await net.untilIndexIsWritten(selma);
+  assert.equal(await net.sendHl7('h4', 'ADT^A08', selma, ...anaphylaxis), 'AA not_member');
+  await consent(net, garcia, selma.wallet, { options: ['--follow'] });
+  await expectGap(selma, 'h4');
+  const listed = async () => (await net.of('h4', 'hospital', 'missing-care')).patients.find(({ patient }) => patient === selma.identity);
+  assert.equal((await listed()).needs_number, true);
+  await assert.rejects(net.of('h4', 'hospital', 'settle-care', '--patient', selma.identity), /enter the number first/);
+
+  // The front desk's code connects the systems, but does not bring back what was discarded.
+  await net.addHospital(selma, 'h4');
+  assert.deepEqual([(await listed()).needs_number, (await ownSource()).reason], [false, 'removed']);
+  await expectGapUntilImport(selma, 'h4');
+  await soon("the patient's chart is up to date", async () => {
+    await app(selma, 'sync');
+    assert.equal((await ownSource()).state, 'current');
+  });
 }
 
 async function careBeforeAMergeIsAGap() {
@@ -381,6 +413,7 @@ const steps = {
   aReportEndsTheAccess,
   aReportDeletesTheDoctorsCopies,
   careBeforeALinkIsAGap,
+  aLinkWithoutANumberIsAGap,
   careBeforeAMergeIsAGap,
   aMonthOfSilenceDropsNoExcerpt,
   aClosedHospitalGivesThemToo,

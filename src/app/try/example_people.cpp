@@ -26,7 +26,9 @@ constexpr const char* emergency_doctor = "dr-okafor";
 // The patient with a generated year of care (test/care/demo.ts), which that doctor may read from the start.
 constexpr const char* second_patient = "ines";
 
-constexpr const char* record_number = "7007";  // of the heroine, at h1
+// Their medical record numbers at h1.
+constexpr const char* record_number = "7007";
+constexpr const char* second_record_number = "5120";
 
 // The heroine enrols her finger with the first touches. The later ones are what a doctor scans in an emergency.
 constexpr unsigned enrolled_touches = 4, all_touches = 6;
@@ -129,9 +131,9 @@ Result<void> ExamplePeople::invite(const std::string& folder) {
   const auto doctor = std::ranges::find(doctors, folder, [](const json& one) { return one.at("folder").get<std::string>(); });
   if (doctor != doctors.end()) return network_.invite(folder, "doctor", doctor->at("hospital").get<std::string>(), {"--name", folder});
   const json& patient = find(all_->at("patients"), folder);
-  TRY_VOID(
-      network_.invite(folder, "patient", "h1",
-                      {"--known-as", patient.at("known_as").get<std::string>(), "--born", patient.at("born").get<std::string>(), "--yes"}));
+  TRY_VOID(network_.invite(folder, "patient", "h1",
+                           {"--known-as", patient.at("known_as").get<std::string>(), "--born", patient.at("born").get<std::string>(),
+                            "--number", folder == heroine ? record_number : second_record_number, "--yes"}));
   for (const char* const hospital : {"h2", "h4"}) TRY_VOID(network_.run(folder, {"patient", "visit", "--hospital", hospital}));
   return {};
 }
@@ -172,6 +174,7 @@ Result<void> ExamplePeople::share_year() {
 }
 
 Result<void> ExamplePeople::settle() {
+  TRY_VOID(network_.once("record-number", [&] { return declare_record_numbers(); }));
   std::vector<std::string_view> everybody = folders_of(all_->at("doctors"));
   for (const std::string_view patient : folders_of(all_->at("patients"))) everybody.push_back(patient);
   TRY_VOID(ExampleNetwork::for_each(
@@ -186,10 +189,9 @@ Result<void> ExamplePeople::settle() {
   return network_.once("year-shared", [&] { return share_year(); });
 }
 
-Result<void> ExamplePeople::bind_record_number(const std::string& patient) {
+Result<void> ExamplePeople::declare_record_numbers() {
   // The feeds need a declared system. "(others)" lets an EHR that is tried against a doctor's agent keep its own identifiers.
   TRY_VOID(network_.run("h1", {"hospital", "identifiers", "--system", "https://h1.example/mrn|H1|(others)"}));
-  TRY_VOID(network_.run("h1", {"hospital", "bind-number", "--patient", patient, "--number", record_number}));
   return {};
 }
 
@@ -210,7 +212,6 @@ Result<std::string> ExamplePeople::phone_link(const std::string& identity) {
 Result<std::unique_ptr<DemoSession>> ExamplePeople::open_demo() {
   TRY(const json status, as_patient("status", {{"offline", true}}));
   const auto identity = status.at("identity").get<std::string>();
-  TRY_VOID(network_.once("record-number", [&] { return bind_record_number(identity); }));
   TRY(std::string phone, phone_link(identity));
   TRY(std::string token, network_.fhir_token());
   const json& person = find(all_->at("patients"), heroine);

@@ -40,7 +40,7 @@ class ExamplePeople {
   [[nodiscard]] Result<void> write(const std::string& doctor, const std::string& patient);
   [[nodiscard]] Result<void> share_year();
   [[nodiscard]] Result<void> ask_for_consent();
-  [[nodiscard]] Result<void> bind_record_number(const std::string& patient);
+  [[nodiscard]] Result<void> declare_record_numbers();
   [[nodiscard]] Result<void> prepare_for_emergencies();
   [[nodiscard]] Result<std::string> phone_link(const std::string& identity);
   // Run an operation of the patient, and of the doctor, whose web apps are open.

@@ -32,10 +32,11 @@ class HospitalFindings {
   }
 
   // Names the time in which the hospital took no records, because the patient had left it or was not known there. That is a warning
-  // only if the time ended after `recent`.
+  // only if the time lasts, or has ended, after `recent`.
   void add_absence(const roles::RegisterNote& note, Time recent = Time(UINT64_MAX)) {
     if (note.absent_from == Time(0)) return;
-    add(clinical::SourceReason::removed, {}, period_text(note.absent_from, note.absent_until)).is_expected = note.absent_until <= recent;
+    const Time end = note.absent_until == Time(0) ? Time(UINT64_MAX) : note.absent_until;
+    add(clinical::SourceReason::removed, {}, period_text(note.absent_from, note.absent_until)).is_expected = end <= recent;
   }
 
  private:

@@ -26,8 +26,10 @@ const patientCell = (one: MissingCareRow) => (
 const causesCell = (one: MissingCareRow) => (
   <>
     {one.after_emergency && <div>{say("after_emergency")}</div>}
-    {!one.known_as && <p class="hint">{say("unnamed", { time: formatTime(one.from) })}</p>}
+    {one.after_emergency && !one.known_as && <p class="hint">{say("unnamed", { time: formatTime(one.from) })}</p>}
     {one.after_merge && <div>{say("after_merge")}</div>}
+    {one.needs_number && <div>{say("needs_number")}</div>}
+    {!one.needs_number && !one.after_emergency && !one.after_merge && <div>{say("lacked_number")}</div>}
   </>
 );
 
@@ -50,7 +52,11 @@ export function MissingCare() {
           [sayDesk("patient"), patientCell],
           [say("period"), (one) => say("from_until", periodOf(one))],
           [sayDesk("reason"), causesCell],
-          maySettle && [sayDesk("action"), (one) => <Button onPress={() => setChosen(one)}>{say("settle")}</Button>, "action"],
+          maySettle && [
+            sayDesk("action"),
+            (one) => !one.needs_number && <Button onPress={() => setChosen(one)}>{say("settle")}</Button>,
+            "action",
+          ],
         ]}
       />
       {chosen && (

@@ -16,6 +16,11 @@ export const { say, tell, table } = wordsOf({
   from_until: ["{from} to {until}", "{from}至{until}"],
   after_emergency: ["Emergency access before the patient added this hospital", "患者添加本院之前有过紧急访问"],
   after_merge: ["Another medical record number was merged into the patient's", "另一个病历号已并入该患者的病历号"],
+  needs_number: [
+    "No medical record number. Enter it on the patient's page, or give the patient an invitation that has it.",
+    "没有病历号。请在患者页面登记，或向患者提供带有病历号的邀请码。",
+  ],
+  lacked_number: ["The medical record number was entered later", "病历号是后来补登的"],
   settle: ["Mark as sent again", "标为已补发"],
   settle_named: ["Have the records of {name} been sent again?", "{name}的病历是否已补发？"],
   settle_why: [

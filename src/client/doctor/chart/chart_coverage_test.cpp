@@ -50,6 +50,13 @@ TEST_F(ChartCoverage, missing_care_is_a_warning_for_ninety_days_and_is_still_nam
   EXPECT_EQ(old.sources.line.find("up to date"), std::string::npos);
 }
 
+TEST_F(ChartCoverage, missing_care_that_lasts_stays_a_warning) {
+  follow("h1");
+  basis.notes[{Role::hospital, {"h1"}, 1}] = {.absent_from = Time(1)};
+  EXPECT_TRUE(said().sources.alert);
+  EXPECT_FALSE(said().is_complete);
+}
+
 TEST_F(ChartCoverage, the_earliest_cutoff_decides_and_counts_later_records) {
   fix("h1", 8);
   fix("h2", 3);

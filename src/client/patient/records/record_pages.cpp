@@ -9,6 +9,7 @@
 #include "core/roles/patient/patient_letters.h"
 #include "core/roles/patient/records/lost_records.h"
 #include "core/roles/patient/records/patient_history.h"
+#include "core/roles/patient/session/own_standings.h"
 #include "host/runtime/system.h"
 
 namespace caduceus {
@@ -146,7 +147,10 @@ bool is_unloaded(const roles::WriteSet& step, const Identity& hospital) {
 }
 
 void announce_paging(Wallet& wallet, const Identity& hospital) {
-  static_cast<void>(wallet.hospitals().exchange(hospital, roles::AskOwnOrder{RecordPlace{UINT32_MAX, 1}}));
+  const auto order = wallet.hospitals().ask(hospital, roles::AskOwnOrder{RecordPlace{UINT32_MAX, 1}});
+  roles::WriteSet step = wallet.step();
+  if (order) pat::take_standing(step, hospital, order->standing);
+  if (!step.writes().empty()) static_cast<void>(wallet.commit(step));
 }
 
 Result<void> ask_for_records_again(Wallet& wallet, const Identity& hospital) {

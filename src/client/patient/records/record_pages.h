@@ -25,7 +25,8 @@ void finish_loading(Wallet& wallet, std::vector<Message>& troubles);
 // Says whether this device has tried in vain to load its first records from a hospital.
 [[nodiscard]] bool is_unloaded(const roles::WriteSet& step, const Identity& hospital);
 
-// Lets a newly linked hospital know that it need not mail every record. Otherwise the first sync does.
+// Lets a newly linked hospital know that it need not mail every record, and keeps the standing in its answer. Otherwise the first
+// sync does.
 void announce_paging(Wallet& wallet, const Identity& hospital);
 // Has the next sync bring all records that the wallet lacks. Errors: those of RecordsClient::reach().
 [[nodiscard]] Result<void> ask_for_records_again(Wallet& wallet, const Identity& hospital);

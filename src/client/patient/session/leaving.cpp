@@ -69,10 +69,12 @@ std::vector<std::string> say_recent_returns(const Wallet& wallet, Report& report
     if (standing.grants_from == Time(0)) continue;  // It has at most inherited another hospital's absence.
     const roles::RegisterNote& note = standing.note;
     // Missing care widens the absence, too, but does not change the standing.
-    if (note.absent_until == Time(0) || distance(std::min(note.absent_until, standing.changed), wall_clock()) > two_weeks) continue;
+    const Time until = note.absent_until == Time(0) ? standing.changed : note.absent_until;
+    if (standing.has_left() || note.absent_from == Time(0) || distance(std::min(until, standing.changed), wall_clock()) > two_weeks)
+      continue;
     all.push_back(wallet.say(
         "{0} was removed from your account for a time. Your earlier sharing there has ended, so your doctors need new consent. Records from {1} to {2} may be missing, including allergies and medicines: ask its front desk."_t,
-        {wallet.display_name(hospital), clinical::day_at(seconds_at(note.absent_from)), clinical::day_at(seconds_at(note.absent_until))}));
+        {wallet.display_name(hospital), clinical::day_at(seconds_at(note.absent_from)), clinical::day_at(seconds_at(until))}));
     report.say(all.back());
   }
   return all;

@@ -3,6 +3,7 @@
 #include "core/roles/hospital/lifecycle/desk_code_use.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/patients/desk_codes.h"
+#include "core/roles/hospital/patients/missing_care.h"
 #include "core/roles/hospital/patients/numbers.h"
 #include "core/roles/hospital/patients/representatives.h"
 #include "core/roles/hospital/records/key_holders.h"
@@ -16,6 +17,8 @@ void RecordFrontDesk::start() {
   roles::forget_expired_invitations(step, context_.now());
   roles::forget_expired_numbers(step, context_.now());
   roles::sweep_key_holders(step, context_.now());
+  // A link does not say when it was made, so a period that is found here begins with the network.
+  next_reviewed_ = roles::review_record_numbers(step, next_reviewed_, context_.genesis().time, context_.now());
   if (!step.writes().empty()) context_.write(step, [] {});
   context_.after(std::chrono::minutes(1), [this] { start(); });
 }

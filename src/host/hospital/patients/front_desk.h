@@ -13,7 +13,7 @@ class RecordFrontDesk {
   RecordFrontDesk(RecordContext& context, RecordEndings& endings, RecordVisits& visits)
       : context_(context), endings_(endings), visits_(visits) {}
 
-  // Forgets the medical record numbers of expired invitations, now and every minute.
+  // Forgets the medical record numbers of expired invitations, and reviews a page of linked patients, now and every minute.
   void start();
 
   // Spends the code with which the caller has enrolled, and then links. A wallet of any release is re-admitted this way.
@@ -36,6 +36,7 @@ class RecordFrontDesk {
   RecordContext& context_;
   RecordEndings& endings_;
   RecordVisits& visits_;
+  roles::ConsoleCursor next_reviewed_;
 };
 
 }  // namespace caduceus

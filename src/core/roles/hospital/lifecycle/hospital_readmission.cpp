@@ -317,6 +317,7 @@ Checked<void> keep_visit(WriteSet& step, const Identity& hospital, Visit visit, 
   step.put(visits, patient, visit);
   queue_excerpt(step, patient);
   bind_reserved_numbers(step, patient, now);
+  review_record_number(step, patient, now);
   const ErasedFacts erased(step, records);
   std::uint32_t batch = next_batch(step, patient);
   for (std::size_t begin = 0; begin < records.size(); begin += most_records_in_batch, ++batch) {

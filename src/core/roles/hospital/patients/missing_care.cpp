@@ -6,8 +6,10 @@
 #include "core/roles/emergency/lookup.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/patients/retired_names.h"
+#include "core/roles/hospital/records/feeds.h"
 #include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/state/console_page.h"
+#include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 
 namespace caduceus::roles {
@@ -15,10 +17,13 @@ namespace {
 
 constexpr Table<Identity, MissingCare> missing_care{hospital_table::missing_care};
 
+bool is_open_period(const MissingCare& care) { return care.until == Time(0); }
+
 // A patient has one row, which spans all periods that are not settled.
 void add_missing_care(WriteSet& step, const Identity& patient, MissingCare care) {
   if (const auto known = step.get(missing_care, patient)) {
-    care = {std::min(care.from, known->from), std::max(care.until, known->until), care.follows_emergency || known->follows_emergency,
+    const Time until = is_open_period(care) || is_open_period(*known) ? Time(0) : std::max(care.until, known->until);
+    care = {std::min(care.from, known->from), until, care.follows_emergency || known->follows_emergency,
             care.follows_merge || known->follows_merge};
   }
   step.put(missing_care, patient, care);
@@ -28,6 +33,27 @@ void add_missing_care(WriteSet& step, const Identity& patient, MissingCare care)
 void erase_missing_care(WriteSet& step, const Identity& patient) {
   step.erase(missing_care, patient);
   note_file_change(step, patient);
+}
+
+bool may_have_discarded(const WriteSet& step, Time since) {
+  const Feeds feeds = all_feeds(step);
+  return std::ranges::any_of(feeds.items,
+                             [&](const Feed& one) { return one.counts.last >= since && one.counts.not_member + one.state.unresolved > 0; });
+}
+
+void review_number_since(WriteSet& step, const NumberTable& table, const Identity& patient, Time since, Time now) {
+  const bool lacks_number = !table.systems().empty() && declared_numbers(table.held_by(patient).all(), table.systems()).items.empty() &&
+                            !step.get(replaced_patients, patient);
+  const auto known = step.get(missing_care, patient);
+  if (lacks_number == (known && is_open_period(*known))) return;
+  if (lacks_number) {
+    // The link is checked last, since decoding it takes as long as a pairing.
+    if (active_visit_of(step, patient)) add_missing_care(step, patient, {since, Time(0)});
+    return;
+  }
+  const auto ended = missing_care_so_far(step, patient, now);
+  erase_missing_care(step, patient);
+  if (ended) step.put(missing_care, patient, *ended);
 }
 
 // A lookup finds namesakes, too, so it says nothing about who was treated.
@@ -49,9 +75,19 @@ std::optional<Time> first_endorsed_unlock(WriteSet& step, const Identity& hospit
 
 std::optional<MissingCare> missing_care_of(const WriteSet& step, const Identity& patient) { return step.get(missing_care, patient); }
 
+std::optional<MissingCare> missing_care_so_far(const WriteSet& step, const Identity& patient, Time now) {
+  auto care = missing_care_of(step, patient);
+  if (!care || !is_open_period(*care)) return care;
+  care->until = std::max(care->from, now);
+  return care->follows_emergency || care->follows_merge || may_have_discarded(step, care->from) ? care : std::nullopt;
+}
+
 PatientStanding shown_standing(const WriteSet& step, const Identity& patient) {
   PatientStanding standing = patient_standing(step, patient);
-  if (const auto care = missing_care_of(step, patient)) standing.note.widen_absence(care->from, care->until);
+  if (const auto care = missing_care_of(step, patient)) {
+    standing.note.widen_absence(care->from, care->until);
+    if (is_open_period(*care)) standing.note.absent_until = Time(0);
+  }
   return standing;
 }
 
@@ -71,6 +107,28 @@ void note_care_before_merge(WriteSet& step, const Identity& patient, Time now) {
   add_missing_care(step, patient, {from, now, false, true});
 }
 
+void review_record_number(WriteSet& step, const Identity& patient, Time now) {
+  review_number_since(step, NumberTable(step), patient, now, now);
+}
+
+ConsoleCursor review_record_numbers(WriteSet& step, const ConsoleCursor& cursor, Time since, Time now) {
+  constexpr std::size_t at_once = 512;
+  ConsoleCursor next;
+  std::vector<Identity> patients;
+  step.for_each_bytes(visits.id, {}, cursor.value, [&](ByteView key, ByteView /*visit*/) {
+    if (patients.size() == at_once) {
+      next.value = Bytes(key.begin(), key.end());
+      return false;
+    }
+    patients.push_back(decode<Identity>(key).value());
+    return true;
+  });
+  const NumberTable table(step);
+  // A note whose period begins at 0 has none.
+  for (const Identity& patient : patients) review_number_since(step, table, patient, std::max(since, Time(1)), now);
+  return next;
+}
+
 void pass_missing_care_on(WriteSet& step, const Identity& before, const Identity& patient) {
   const auto care = missing_care_of(step, before);
   if (!care || before == patient) return;
@@ -81,6 +139,9 @@ void pass_missing_care_on(WriteSet& step, const Identity& before, const Identity
 Checked<ConsolePage<PatientWithMissingCare>> handle(const RequestContext& context, const ListMissingCare& request) {
   ConsolePage<PatientWithMissingCare> page;
   const auto add = [&](const Identity& patient, const MissingCare& care) {
+    const PatientStanding standing = patient_standing(context.step, patient);
+    // Nobody is to ask for the number of a person who has died or left.
+    if (is_open_period(care) && (standing.has_left() || standing.has_desk_death())) return;
     page.rows.items.push_back({patient, care, context.step.get(names_of_patients, patient)});
   };
   if (!request.patient) {
@@ -94,7 +155,7 @@ Checked<ConsolePage<PatientWithMissingCare>> handle(const RequestContext& contex
 Checked<Done> handle(const RequestContext& context, const SettleMissingCare& request) {
   for (const Identity& patient : request.patients.items) {
     const auto care = missing_care_of(context.step, patient);
-    if (care && care->until <= request.sending_began) erase_missing_care(context.step, patient);
+    if (care && !is_open_period(*care) && care->until <= request.sending_began) erase_missing_care(context.step, patient);
   }
   // Open consoles load their lists again when the revision rises.
   prepare_number_table(context.step, context.rng);

@@ -7,8 +7,12 @@
 #include "core/roles/hospital/emergency/lookup.h"
 #include "core/roles/hospital/lifecycle/hospital_readmission.h"
 #include "core/roles/hospital/lifecycle/retirement_notices.h"
+#include "core/roles/hospital/patients/numbers.h"
+#include "core/roles/hospital/records/feeds.h"
+#include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/restore/handed_patients.h"
 #include "core/roles/hospital/state/console_page.h"
+#include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/hospital/state/plain_handlers.h"
 #include "test/catalogue_tables.h"
 #include "test/counting_tables.h"
@@ -132,6 +136,101 @@ TEST_F(MissingCareTest, APageReadsNoMoreAmongTenTimesThePatientsAndThePagesHaveA
   };
   const std::size_t small = reads_with(console_page_rows + 1);
   EXPECT_EQ(reads_with(10 * console_page_rows), small);
+}
+
+struct MissingNumberTest : MissingCareTest {
+  void declare(Time at) { EXPECT_TRUE(handle({view, here, here, at, rng}, NameSystems{systems})); }
+  void give_number(const Identity& whom, Time at) {
+    EXPECT_TRUE(name_patient(view, {whom, {{"Tom Roe"}, {"1961-07-08"}}}, at));
+    EXPECT_TRUE(must(handle({view, here, here, at, rng}, BindNumber{whom, {{"urn:example:mrn"}, {"7"}}})));
+  }
+  void discard_message(Time at) {
+    WriteFeed news;
+    news.write.counts = {.source = {"lab"}, .not_member = 1};
+    count_feed(view, news, at);
+  }
+  bool is_listed(const Identity& whom) { return !must(handle({view, here, here, now, rng}, ListMissingCare{whom})).rows.items.empty(); }
+
+  const IdentifierSystems systems{{{"urn:example:mrn"}}};
+};
+
+TEST_F(MissingNumberTest, WhatWasDiscardedIsStillMissingOnceTheNumberIsEntered) {
+  declare(now);
+  link(tom, now + hour);
+  EXPECT_EQ(shown_standing(view, tom).note, (RegisterNote{{}, now + hour, Time(0)}));
+  discard_message(now + (2 * hour));
+  settle_care_of(view, tom, now + (3 * hour));
+  EXPECT_TRUE(is_listed(tom)) << "nothing can be sent again without a number";
+  give_number(tom, now + (4 * hour));
+  EXPECT_EQ(shown_standing(view, tom).note, (RegisterNote{{}, now + hour, now + (4 * hour)}));
+  settle_care_of(view, tom, now + (4 * hour));
+  EXPECT_EQ(shown_standing(view, tom).note, RegisterNote{});
+  EXPECT_FALSE(is_listed(tom));
+}
+
+TEST_F(MissingNumberTest, APeriodFollowsTheDeclarationAndTheNumberAndLeavesNothingIfNothingWasDiscarded) {
+  discard_message(now);
+  link(tom, now);
+  EXPECT_FALSE(missing_care_of(view, tom)) << "the hospital uses no record numbers";
+  declare(now + hour);
+  EXPECT_EQ(missing_care_of(view, tom), (MissingCare{now + hour, Time(0)}));
+  give_number(tom, now + (2 * hour));
+  EXPECT_FALSE(missing_care_of(view, tom));
+  EXPECT_TRUE(unbind_number(view, {tom}, now + (3 * hour)));
+  EXPECT_EQ(missing_care_of(view, tom), (MissingCare{now + (3 * hour), Time(0)}));
+  EXPECT_TRUE(handle({view, here, here, now + (4 * hour), rng}, NameSystems{}));
+  EXPECT_FALSE(missing_care_of(view, tom));
+}
+
+TEST_F(MissingNumberTest, AnOpenPeriodKeepsAnEmergencyAndFollowsNewKeys) {
+  const Identity second = patient_named("second");
+  declare(now);
+  unlock(tom, here, now);
+  link(tom, now + hour);
+  replace_name(view, here, tom, second, now + (2 * hour));
+  link(second, now + (3 * hour));
+  review_record_numbers(view, {}, now, now + (3 * hour));
+  EXPECT_FALSE(missing_care_of(view, tom));
+  EXPECT_EQ(missing_care_of(view, second), (MissingCare{now, Time(0), true, false}));
+  give_number(second, now + (4 * hour));
+  EXPECT_EQ(missing_care_of(view, second), (MissingCare{now, now + (4 * hour), true, false}));
+}
+
+TEST_F(MissingNumberTest, APatientWhoHasLeftIsNotListedAndASuccessorGetsAFinishedPeriod) {
+  declare(now);
+  link(tom, now);
+  EXPECT_EQ(handed_patient(view, here, tom, false, now + hour).standing.note, RegisterNote{});
+  discard_message(now);
+  EXPECT_EQ(handed_patient(view, here, tom, false, now + hour).standing.note, (RegisterNote{{}, now, now + hour}));
+  view.put(patient_standings, tom, PatientStanding{.hospital = {.state = LeaveState::done}});
+  EXPECT_FALSE(is_listed(tom));
+}
+
+TEST_F(MissingNumberTest, TheRoundsFindEveryOlderLinkAndEachReadsNoMoreAmongTenTimesThePatients) {
+  link(tom, now);
+  view.put(identifier_systems, Byte{0}, systems);
+  const Visit visit = view.get(visits, tom).value();
+  const auto reads_with = [&](std::size_t patients) {
+    // These sort before the others. Their keys are replaced, so they need no number.
+    for (std::size_t i = 0; i < patients; ++i) {
+      const Identity one =
+          patient_named({static_cast<char>('a' + (i / 676)), static_cast<char>('a' + (i / 26 % 26)), static_cast<char>('a' + (i % 26))});
+      view.put(visits, one, visit);
+      view.put(replaced_patients, one, tom);
+    }
+    MemoryTables stored;
+    stored.apply(view);
+    const CountingTables counter(stored);
+    WriteSet counted(counter);
+    ConsoleCursor next = review_record_numbers(counted, {}, Time(5), now);
+    const std::size_t reads = counter.reads();
+    EXPECT_FALSE(missing_care_of(counted, tom));
+    while (!next.value.empty()) next = review_record_numbers(counted, next, Time(5), now);
+    EXPECT_EQ(missing_care_of(counted, tom), (MissingCare{Time(5), Time(0)}));
+    return reads;
+  };
+  const std::size_t small = reads_with(600);
+  EXPECT_EQ(reads_with(6000), small);
 }
 
 struct MissingCareCatalogueTest : testing::Test, CatalogueTables {};

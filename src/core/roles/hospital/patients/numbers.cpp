@@ -45,6 +45,7 @@ void store_as_joined(WriteSet& step, const Identity& member, HeldNumbers held, T
   held.cursor = next_number_revision(step, now);
   held.time = now;
   store_numbers(step, member, held);
+  review_record_number(step, member, now);
 }
 
 void put_number_in_use(HeldNumbers& held, const MedicalRecordNumber& number) {
@@ -162,6 +163,7 @@ class NumberService {
     if (std::erase_if(held.numbers.items, is_meant) + std::erase_if(held.former.items, is_meant) == 0) return {NumberOutcome::not_bound};
     store_numbers(step_, order.patient, held);
     if (held.all().items.empty()) forget_number_holders(step_, {order.patient});
+    review_record_number(step_, order.patient, now_);
     return {NumberOutcome::done, numbered_patient(step_, order.patient, held)};
   }
 
@@ -374,6 +376,8 @@ void forget_expired_numbers(WriteSet& step, Time now) {
 
 Checked<Done> handle(const RequestContext& context, const NameSystems& request) {
   context.step.put(identifier_systems, Byte{0}, request.systems);
+  // The node's rounds reach the patients beyond the first page.
+  review_record_numbers(context.step, {}, context.now, context.now);
   return Done{};
 }
 

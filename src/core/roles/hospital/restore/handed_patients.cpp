@@ -72,7 +72,7 @@ HandedPatient handed_patient(const WriteSet& step, const Identity& hospital, con
   handed.birth_date_awaited = birth_date_awaited(step, holder);
   handed.standing = patient_standing(step, step.get(patient_standings, patient) ? patient : holder);
   // No system will send these records again, so the period stays in the successor's note for good.
-  if (const auto care = missing_care_of(step, holder)) handed.standing.note.widen_absence(care->from, care->until);
+  if (const auto care = missing_care_so_far(step, holder, now)) handed.standing.note.widen_absence(care->from, care->until);
   std::set<Identity> origins;
   for (const HeldRecord& record : records_to_transfer(step, holder)) {
     origins.insert(record.terms.hospital);
