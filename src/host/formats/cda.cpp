@@ -130,6 +130,22 @@ class BodyReader {
     }
   }
 
+  // No reader finds what stands below a misspelt element.
+  void quote_misplaced_acts(Node parent) {
+    for (const Node node : parent.children()) {
+      if (!is_misplaced_act(node)) {
+        quote_misplaced_acts(node);
+        continue;
+      }
+      Texts names;
+      node.find_node([&](Node one) {
+        names.push_back(attribute_of(one, "displayName"));
+        return false;
+      });
+      derived_.unread.push_back({Unread::Topic::other, joined(names, "; ")});
+    }
+  }
+
   // A list that was not read whole cannot say that a medicine is missing from it.
   void add_list() {
     const bool is_whole = std::ranges::count(derived_.unread, Unread::Topic::medicines, &Unread::topic) == 0;
@@ -264,6 +280,7 @@ Result<Derived> read_cda(std::string_view bytes, const Decoding& decoding) {
   cda::BodyReader body(document, derived);
   const std::size_t of_header = derived.resources.size();
   body.read_sections(document.root(), cda::Listing::none, false);
+  if (!cda::is_wst500(document.root())) body.quote_misplaced_acts(document.root().child("component"));
   body.add_list();
   if (document.quotes_too_much() || derived.resources.size() + derived.unread.size() > fhir::most_entries)
     return failure("it has more entries or text than one record can hold: export it in several parts"_t);

@@ -179,6 +179,20 @@ TEST(cda, copes_with_what_real_systems_write) {
       only("allergies: Penicillin"));
 }
 
+TEST(cda, quotes_an_entry_below_a_misspelt_element) {
+  const std::string sound = cda_document(penicillin() + cda_section(problems, ""));
+  for (const std::string name : {"section", "entry", "entryRelationship", "observation"}) {
+    const std::string slip = name + "s";
+    std::string document = replaced(sound, "</" + name + ">", "</" + slip + ">");
+    for (const char* const next : {" ", ">"}) document = replaced(document, "<" + name + next, "<" + slip + next);
+    if (name == "observation") document = replaced(document, "<observations", "<observations moodCode='EVN'");
+    EXPECT_THAT(read_cda(document, {}).value().unread, Contains(AllOf(testing::Field(&Unread::topic, Unread::Topic::other),
+                                                                      testing::Field(&Unread::text, HasSubstr("enicillin")))))
+        << name;
+  }
+  EXPECT_THAT(read_cda(sound, {}).value().unread, IsEmpty());
+}
+
 TEST(cda, reads_problems) {
   const std::string gout = "<value code='90560007' displayName='Gout'/>";
   EXPECT_THAT(lines(problems, cda_concern("active", gout)), only("problems: Gout"));

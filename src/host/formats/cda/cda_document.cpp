@@ -1,6 +1,7 @@
 #include "host/formats/cda/cda_document.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/base/shown_text.h"
 #include "core/clinical/text/charset.h"
@@ -186,18 +187,30 @@ bool has_template(Node node, std::initializer_list<std::string_view> endings) {
   });
 }
 
-Node act_in(Node link) {
-  return link.find_child([](Node one) {
-    return is_among(one.name(),
-                    {"act", "observation", "organizer", "substanceAdministration", "supply", "procedure", "encounter", "observationMedia"});
-  });
+namespace {
+
+bool is_act(Node node) {
+  return is_among(node.name(),
+                  {"act", "observation", "organizer", "substanceAdministration", "supply", "procedure", "encounter", "observationMedia"});
+}
+
+bool is_link_to_acts(Node node) { return is_among(node.name(), {"entry", "entryRelationship", "component"}); }
+
+}  // namespace
+
+Node act_in(Node link) { return link.find_child(is_act); }
+
+bool is_misplaced_act(Node node) {
+  const Node link = node.parent(), owner = link.parent();
+  const bool is_in_place = is_link_to_acts(link) && (is_act(owner) || is_named(owner, "section"));
+  if (is_act(node)) return !is_in_place;
+  return is_in_place && !node.attribute("moodCode").empty() && !is_among(node.name(), {"regionOfInterest", "section"});
 }
 
 std::vector<Node> acts_below(Node act) {
   std::vector<Node> all;
   for (const Node link : act.children()) {
-    const Node below = is_among(link.name(), {"entry", "entryRelationship", "component"}) ? act_in(link) : Node();
-    if (!below.empty()) all.push_back(below);
+    if (is_link_to_acts(link)) std::copy_if(link.begin(), link.end(), std::back_inserter(all), is_act);
   }
   return all;
 }

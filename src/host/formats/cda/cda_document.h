@@ -83,6 +83,8 @@ class Document {
 [[nodiscard]] bool has_template(Node node, std::initializer_list<std::string_view> endings);
 // Returns the act in an entry, a component or an entryRelationship.
 [[nodiscard]] Node act_in(Node link);
+// Says whether a node is an act that acts_below() does not reach from its section, or stands in an act's place under an unknown name.
+[[nodiscard]] bool is_misplaced_act(Node node);
 // Returns the acts directly below an act.
 [[nodiscard]] std::vector<Node> acts_below(Node act);
 
