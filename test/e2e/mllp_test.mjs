@@ -215,12 +215,14 @@ async function changedResults() {
 async function connections() {
   assert.deepEqual(await exchange(`POST / HTTP/1.1\r\n\r\n${framed(transfer())}`), []);
   assert.deepEqual(await exchange(framed('') + framed('hello') + framed(transfer())), ['AR invalid', 'AA nothing_clinical']);
-  const idle = Array.from({ length: 64 }, () => connect(at).resume());
+  const idle = Array.from({ length: 65 }, () => connect(at).resume());
   const displaced = new Promise((done) => idle[0].on('close', done));
   assert.deepEqual(await exchange(framed(transfer())), ['AA nothing_clinical']);
   await displaced;
-  assert.deepEqual(await exchange(framed(transfer()), idle[1]), ['AA nothing_clinical']);
+  assert.deepEqual(await exchange(framed(transfer()), idle.at(-1)), ['AA nothing_clinical']);
   for (const socket of idle) socket.destroy();
+  const atOnce = await Promise.all(Array.from({ length: 100 }, () => exchange(framed(transfer()))));
+  assert.deepEqual(atOnce, Array(100).fill(['AA nothing_clinical']));
 }
 
 async function certificates() {

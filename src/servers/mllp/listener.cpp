@@ -1,5 +1,6 @@
 #include "servers/mllp/listener.h"
 
+#include <algorithm>
 #include <array>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -13,6 +14,7 @@
 #include <thread>
 #include <tuple>
 
+#include "core/base/shown_text.h"
 #include "host/formats/hl7v2/hl7v2_message.h"
 #include "host/net/tls_counts.h"
 #include "servers/http/http_tls.h"
@@ -26,7 +28,7 @@ using Tcp = asio::ip::tcp;
 using SocketError = boost::system::error_code;
 
 constexpr std::size_t most_connections = 64, most_buffered = std::size_t{128} << 20U;
-constexpr std::chrono::seconds handshake_time{15}, transfer_time{300}, accept_pause{1};
+constexpr std::chrono::seconds handshake_time{15}, transfer_time{300}, accept_pause{1}, idle_time{3};
 
 struct Sender {
   explicit Sender(Tcp::socket accepted) : socket(std::move(accepted)), deadline(socket.get_executor()) {}
@@ -40,6 +42,7 @@ struct Sender {
   Framer framer{formats::v2::most_message_size};
   std::optional<Block> block;  // while it is being answered
   std::string answer;
+  std::chrono::steady_clock::time_point active_at;  // when it connected, sent bytes or was answered
 };
 using SenderPtr = std::shared_ptr<Sender>;
 
@@ -93,13 +96,30 @@ class SocketListener final : public Listener {
  private:
   using Transferred = std::function<void(const SocketError&, std::size_t)>;
 
+  // Leaves new connections in the system's backlog while there are too many, and none of them is idle.
   void accept() {
+    close_idle();
+    if (senders_.size() > most_connections) return accept_after(accept_pause);
     acceptor_.async_accept([this](const SocketError& error, Tcp::socket socket) {
       if (!error) greet(std::make_shared<Sender>(std::move(socket)));
       // A process without descriptors would fail again at once.
-      pause_.expires_after(error ? accept_pause : std::chrono::seconds(0));
-      pause_.async_wait([this](const SocketError& /*error*/) { accept(); });
+      accept_after(error ? accept_pause : std::chrono::seconds(0));
     });
+  }
+
+  void accept_after(std::chrono::seconds time) {
+    pause_.expires_after(time);
+    pause_.async_wait([this](const SocketError& /*error*/) { accept(); });
+  }
+
+  // Firewalls drop idle connections without a word, so those make room. One that was active just now may have a message on its way.
+  void close_idle() {
+    while (senders_.size() > most_connections) {
+      const SenderPtr idlest =
+          std::ranges::min(senders_, {}, [](const SenderPtr& one) { return std::pair(one->block.has_value(), one->active_at); });
+      if (idlest->block || std::chrono::steady_clock::now() - idlest->active_at < idle_time) return;
+      close(idlest, "it is idle, and there are too many connections");
+    }
   }
 
   void greet(const SenderPtr& sender) {
@@ -108,7 +128,8 @@ class SocketListener final : public Listener {
     std::ignore = sender->socket.set_option(Tcp::socket::keep_alive(true), ignored);
     std::ignore = sender->socket.set_option(Tcp::no_delay(true), ignored);
     if (!tls_) return admit(sender);
-    enlist(strangers_, sender);
+    strangers_.push_back(sender);
+    if (const SenderPtr oldest = strangers_.front(); strangers_.size() > most_connections) close(oldest, "there are too many handshakes");
     SSL* const ssl = sender->tls.emplace(sender->socket, tls_->context()).native_handle();
     const TrustStore trusted = trust_store(client_ca_);
     if (!trusted || SSL_ctrl(ssl, SSL_CTRL_SET_VERIFY_CERT_STORE, 1, trusted.get()) != 1)
@@ -130,18 +151,8 @@ class SocketListener final : public Listener {
   }
 
   void admit(const SenderPtr& sender) {
-    enlist(senders_, sender);
+    senders_.push_back(sender);
     advance(sender);
-  }
-
-  // Puts a connection last. Firewalls drop idle connections without a word, so the first one makes room.
-  void enlist(std::list<SenderPtr>& all, const SenderPtr& sender) {
-    all.remove(sender);
-    all.push_back(sender);
-    if (all.size() <= most_connections) return;
-    const SenderPtr oldest = std::move(all.front());
-    all.pop_front();
-    close(oldest, "there are too many connections");
   }
 
   void limit(const SenderPtr& sender, std::chrono::seconds time) {
@@ -172,13 +183,13 @@ class SocketListener final : public Listener {
   // Queues the connection's next message, or reads more of it.
   void advance(const SenderPtr& sender) {
     if (!sender->socket.is_open()) return;
+    sender->active_at = std::chrono::steady_clock::now();
     const bool was_in_block = sender->framer.is_in_block();
     sender->block = sender->framer.take(sender->unread);
     if (sender->framer.is_broken()) return close(sender, "it does not send MLLP blocks");
     if (sender->block) {
       sender->block->client = sender->common_name;
       sender->deadline.cancel();
-      enlist(senders_, sender);
       waiting_.push_back(sender);
       return dispatch();
     }
@@ -209,12 +220,12 @@ class SocketListener final : public Listener {
   }
 
   void send(const SenderPtr& sender, const Result<std::string>& answer) {
-    if (!answer) return close(sender, answer.error().message);
-    if (answer->empty()) return advance(sender);
-    sender->answer = framed(*answer);
+    if (answer && answer->empty()) return advance(sender);
+    const std::string cause = answer ? "" : "not stored, send it again: " + one_line(answer.error().message);
+    sender->answer = answer ? framed(*answer) : cause + "\r\n";
     limit(sender, transfer_time);
-    const Transferred done = [this, sender](const SocketError& error, std::size_t /*size*/) {
-      if (error) return close(sender);
+    const Transferred done = [this, sender, cause](const SocketError& error, std::size_t /*size*/) {
+      if (error || !cause.empty()) return close(sender, cause);
       sender->deadline.cancel();
       advance(sender);
     };
@@ -229,8 +240,8 @@ class SocketListener final : public Listener {
   std::unique_ptr<HttpTls> tls_;
   std::filesystem::path client_ca_;
   std::list<SenderPtr> strangers_;  // in their handshakes; they cannot displace senders
-  std::list<SenderPtr> senders_;    // by the time of their last message
-  std::list<SenderPtr> waiting_;    // for a responder
+  std::list<SenderPtr> senders_;
+  std::list<SenderPtr> waiting_;  // for a responder
   std::chrono::steady_clock::time_point quiet_until_;
   std::vector<Responder> idle_;
   // The threads are last, so that they are joined first.

@@ -10,8 +10,8 @@
 
 namespace caduceus::mllp {
 
-// Returns the message to send back, which may be empty. A failure is logged and closes the connection: every sender
-// then sends its message again, while many drop one that is negatively acknowledged.
+// Returns the message to send back, which may be empty. A failure is logged, is sent as a line outside any block, and
+// closes the connection: every sender then sends its message again, while many drop one that is negatively acknowledged.
 using Responder = std::function<Result<std::string>(const Block&)>;
 
 class Listener {
