@@ -12,56 +12,34 @@
 #include "servers/http/page_responses.h"
 
 namespace caduceus {
-namespace {
 
-using std::chrono::seconds;
-
-constexpr std::size_t most_asking = 100;  // whose work waits
-
-struct Allowance {
-  int attempts;   // at a time
-  seconds pause;  // until one is back
-};
-// Many people share an address where they work on one machine, or behind a router.
-constexpr Allowance of_address{30, seconds(20)}, of_person{10, seconds(60)};
-
-// Returns how long it takes until an attempt is back, if all are taken. `whole` says when all of them will be.
-seconds wait_of(const Allowance& allowance, SignInLimits::Clock::duration whole) {
-  return std::max(seconds(0), std::chrono::ceil<seconds>(whole - (allowance.attempts - 1) * allowance.pause));
+std::vector<SignInLimits::Allowance> SignInLimits::allowances(const std::string& address, const std::string& person) const {
+  const std::string network = caller_network(address);
+  // A whole ward shares an address at a terminal server, and mistypes most when a shift begins.
+  std::vector<Allowance> all{{"address " + network, 300, std::chrono::seconds(20)}};
+  if (!person.empty()) all.push_back({known_.contains(network) ? person + " at " + network : person, 10, std::chrono::seconds(60)});
+  return all;
 }
 
-}  // namespace
-
-std::string SignInLimits::persons_key(const std::string& address, const std::string& person) const {
-  const std::string here = person + " at " + address;
-  return known_.contains(address) ? here : person;
+std::chrono::seconds SignInLimits::wait(const std::string& address, const std::string& person, Clock::time_point now) {
+  const std::scoped_lock lock(mutex_);
+  std::chrono::seconds longest(0);
+  for (const Allowance& one : allowances(address, person)) {
+    if (const auto found = whole_at_.find(one.key); found != whole_at_.end())
+      longest = std::max(longest, std::chrono::ceil<std::chrono::seconds>(found->second - now - (one.attempts - 1) * one.pause));
+  }
+  return longest;
 }
 
-seconds SignInLimits::begin(const std::string& address, const std::string& person, Clock::time_point now) {
+void SignInLimits::failed(const std::string& address, const std::string& person, Clock::time_point now) {
   const std::scoped_lock lock(mutex_);
   std::erase_if(whole_at_, [&](const auto& one) { return one.second <= now; });
-  const std::string network = caller_network(address);
-  std::vector<std::pair<std::string, Allowance>> needed{{"address " + network, of_address}};
-  if (!person.empty()) needed.emplace_back(persons_key(network, person), of_person);
-  seconds wait(0);
-  for (const auto& [key, allowance] : needed) {
-    if (const auto found = whole_at_.find(key); found != whole_at_.end()) wait = std::max(wait, wait_of(allowance, found->second - now));
-  }
-  if (wait > seconds(0)) return wait;
-  for (const auto& [key, allowance] : needed) whole_at_.try_emplace(key, now).first->second += allowance.pause;
-  return wait;
+  for (const Allowance& one : allowances(address, person)) whole_at_.try_emplace(one.key, now).first->second += one.pause;
 }
 
-void SignInLimits::succeeded(const std::string& address, const std::string& person) {
+void SignInLimits::succeeded(const std::string& address) {
   const std::scoped_lock lock(mutex_);
-  const std::string network = caller_network(address);
-  const auto give_back = [&](const std::string& key, seconds pause) {
-    if (const auto found = whole_at_.find(key); found != whole_at_.end()) found->second -= pause;
-  };
-  give_back("address " + network, of_address.pause);
-  if (person.empty()) return;
-  give_back(persons_key(network, person), of_person.pause);
-  known_.insert(network);
+  known_.insert(caller_network(address));
 }
 
 HousePeople::HousePeople(const HouseSettings& settings, std::function<void()> again)
@@ -117,10 +95,16 @@ boost::asio::thread_pool& HousePeople::thread_of(const std::string& name) {
 void HousePeople::after_all(const std::string& name, std::function<void()> work) { boost::asio::post(thread_of(name), std::move(work)); }
 
 void HousePeople::work_on(boost::asio::thread_pool& thread, const HouseAskerPointer& asker, std::function<void()> work) {
-  if (waiting_ >= most_asking) return asker->answer(problem(429, asker->language, "the server is busy: try again in a moment"_t));
-  ++waiting_;
-  boost::asio::post(thread, [this, asker, work = std::move(work)] {
-    --waiting_;
+  const std::string network = caller_network(asker->from);
+  std::unique_lock taking(mutex_);
+  const bool has_place = waiting_.take(network);
+  taking.unlock();
+  if (!has_place) return asker->answer(problem(429, asker->language, "the server is busy: try again in a moment"_t));
+  boost::asio::post(thread, [this, asker, network, work = std::move(work)] {
+    {
+      const std::scoped_lock lock(mutex_);
+      waiting_.give_back(network);
+    }
     try {
       work();
     } catch (const std::exception& error) {
@@ -136,9 +120,10 @@ void HousePeople::work_for(const HouseAskerPointer& asker, Work work) {
   });
 }
 
-// Whether there is an attempt left. If not, the asker is told.
+// Whether there is an attempt left. If not, the asker is told. It is called just before the attempt, on the thread that makes all
+// attempts for that name, so guesses that are sent at once gain nothing.
 bool HousePeople::may_try(const HouseAsker& asker) {
-  const std::chrono::seconds wait = limits_.begin(asker.from, asker.name);
+  const std::chrono::seconds wait = limits_.wait(asker.from, asker.name);
   if (wait.count() > 0)
     asker.answer(problem(429, asker.language,
                          Message("too many wrong passphrases were typed: try again in {0} seconds"_t, {std::to_string(wait.count())})));
@@ -150,25 +135,30 @@ void HousePeople::with_passphrase(const HouseAskerPointer& asker, Work work) {
 }
 
 void HousePeople::after_passphrase(const HouseAskerPointer& asker, std::function<void(const HousePerson&)> work) {
-  if (!may_try(*asker)) return;
   work_on(thread_of(asker->name), asker, [this, asker, work = std::move(work)] {
+    if (!may_try(*asker)) return;
     const std::optional<HousePerson> person = find(asker->name);
     const Result<bool> is_right = opens(person, *asker);
     if (!is_right) return asker->answer(problem(409, asker->language, is_right.error()));
     // A name that is nobody's may be a passphrase in the wrong field.
     if (person && settings_.on_passphrase) settings_.on_passphrase(asker->name, asker->from, *is_right);
-    if (!*is_right) return asker->answer(problem(403, asker->language, "the name or the passphrase is not right"_t));
-    limits_.succeeded(asker->from, asker->name);
+    if (!*is_right) {
+      limits_.failed(asker->from, asker->name);
+      return asker->answer(problem(403, asker->language, "the name or the passphrase is not right"_t));
+    }
+    limits_.succeeded(asker->from);
     work(*person);
   });
 }
 
 void HousePeople::with_newcomer(const HouseAskerPointer& asker, std::function<Result<std::string>()> begin, Work work) {
-  if (!may_try(*asker)) return;
   work_on(newcomers_, asker, [this, asker, begin = std::move(begin), work = std::move(work)] {
+    if (!may_try(*asker)) return;
     auto name = begin();
-    if (!name) return asker->answer(problem(409, asker->language, name.error()));
-    limits_.succeeded(asker->from, "");
+    if (!name) {
+      limits_.failed(asker->from, "");
+      return asker->answer(problem(409, asker->language, name.error()));
+    }
     asker->name = *std::move(name);
     with_passphrase(asker, work);
   });

@@ -10,27 +10,34 @@
 #include <mutex>
 #include <set>
 #include <string>
+#include <vector>
 
+#include "host/runtime/fair_share.h"
 #include "servers/http/house_server.h"
 #include "servers/http/security_keys.h"
 
 namespace caduceus {
 
-// Slows down who guesses passphrases. Each address, and each person, has some attempts, which come back one by one; a
-// right passphrase costs none. Attempts from where anybody has signed in before count apart: whoever guesses elsewhere
+// Slows down who guesses passphrases. Each address, and each person, has some attempts, which come back one by one; only
+// a wrong passphrase costs one. Attempts from where anybody has signed in before count apart: whoever guesses elsewhere
 // does not keep him out there.
 class SignInLimits {
  public:
   using Clock = std::chrono::steady_clock;
 
-  // Takes an attempt of each. Returns for how long there is none left; nothing is taken then. `address` is where the
-  // browser is, `person` a name that may be nobody's, or empty.
-  [[nodiscard]] std::chrono::seconds begin(const std::string& address, const std::string& person, Clock::time_point now = Clock::now());
-  // Gives the attempts back: the passphrase was right.
-  void succeeded(const std::string& address, const std::string& person);
+  // Returns for how long there is no attempt left. `address` is where the browser is, `person` a name that may be nobody's, or empty.
+  [[nodiscard]] std::chrono::seconds wait(const std::string& address, const std::string& person, Clock::time_point now = Clock::now());
+  // Takes an attempt of each.
+  void failed(const std::string& address, const std::string& person, Clock::time_point now = Clock::now());
+  void succeeded(const std::string& address);
 
  private:
-  [[nodiscard]] std::string persons_key(const std::string& address, const std::string& person) const;
+  struct Allowance {
+    std::string key;
+    int attempts;                // at a time
+    std::chrono::seconds pause;  // until one is back
+  };
+  [[nodiscard]] std::vector<Allowance> allowances(const std::string& address, const std::string& person) const;
 
   std::mutex mutex_;
   std::map<std::string, Clock::time_point> whole_at_;  // when all attempts are back; those that are back have none
@@ -98,7 +105,8 @@ class HousePeople {
   SystemRandom random_;
   const Bytes nobodys_keystore_;  // is opened for a name that is nobody's
   SignInLimits limits_;
-  std::atomic<std::size_t> waiting_ = 0;
+  std::mutex mutex_;  // guards the next one
+  FairShare waiting_{200};  // work that has not begun, by the asker's network
   boost::asio::thread_pool first_{1}, second_{1};  // open keystores
   boost::asio::thread_pool newcomers_{1};  // waits for other computers
   boost::asio::thread_pool reviewer_{1};  // ends sessions on time, whatever the others wait for

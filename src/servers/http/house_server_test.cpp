@@ -290,6 +290,29 @@ TEST_F(HouseServerTest, slows_down_who_guesses) {
   EXPECT_EQ(sign_in(lee, "dr-lee.h1", "开门开门开门开门").status, 200);
 }
 
+TEST_F(HouseServerTest, lets_a_ward_in_after_its_typing_errors) {
+  TestBrowser ward = browser();
+  for (int i = 0; i < 100; ++i) ASSERT_EQ(sign_in(ward, "nurse-" + std::to_string(i), "mistyped").status, 403) << i;
+  EXPECT_EQ(sign_in(ward, "ann", "open sesame").status, 200);
+}
+
+TEST_F(HouseServerTest, counts_only_wrong_passphrases_among_those_that_come_at_once) {
+  const auto count_at_once = [&](const std::string& passphrase, int status) {
+    std::atomic<int> count = 0;
+    std::vector<std::jthread> threads(40);
+    for (std::jthread& one : threads) {
+      one = std::jthread([&] {
+        TestBrowser own = browser();
+        if (sign_in(own, "ann", passphrase).status == status) ++count;
+      });
+    }
+    threads.clear();
+    return count.load();
+  };
+  EXPECT_EQ(count_at_once("open sesame", 200), 40);
+  EXPECT_EQ(count_at_once("guess", 403), 10);
+}
+
 TEST_F(HouseServerTest, asks_for_a_security_key_once_there_is_one) {
   TestBrowser ann = browser(), other = browser();
   const WebSite site{"http://" + ann.host, "localhost"};
