@@ -27,8 +27,8 @@ export class TestEhr {
       clients: [{ ...TestEhr.client, redirect_uris: [`${this.portal}/launch/back`] }],
       jwks: { keys: [this.#key.export({ format: 'jwk' })] },
       cookies: { keys: [randomUUID()] },
-      scopes: ['openid', 'fhirUser', 'launch', 'patient/Patient.read'],
-      claims: { openid: ['sub'], fhirUser: ['fhirUser', 'name'] },
+      scopes: ['openid', 'profile', 'fhirUser', 'launch', 'patient/Patient.read'],
+      claims: { openid: ['sub'], profile: ['name'], fhirUser: ['fhirUser'] },
       conformIdTokenClaims: false,
       extraParams: ['launch', 'aud'],
       features: { devInteractions: { enabled: false } },
@@ -65,6 +65,7 @@ export class TestEhr {
     else if (path.startsWith('/open/')) context.redirect(this.launchUrl(path.slice('/open/'.length)));
     else if (path === '/fhir/.well-known/smart-configuration') context.body = { ...this.#discovery(), ...this.faults.discovery };
     else if (path.startsWith('/fhir/Patient/')) await this.#readPatient(provider, context);
+    else if (path.startsWith('/fhir/Practitioner/')) await this.#readUser(provider, context);
     else if (path.startsWith('/interaction/')) await this.#signIn(provider, context);
     else await next();
     if (context.oidc?.route !== 'token' || context.status !== 200) return;
@@ -92,11 +93,19 @@ export class TestEhr {
     else context.status = 403;
   }
 
+  async #readUser(provider, context) {
+    const token = await provider.AccessToken.find(context.get('authorization').replace('Bearer ', ''));
+    const id = context.path.split('/').pop();
+    if (token?.accountId === id) context.body = { resourceType: 'Practitioner', id, name: [{ text: `Practitioner ${id}` }] };
+    else context.status = 403;
+  }
+
   async #signIn(provider, context) {
     const { params } = await provider.interactionDetails(context.req, context.res);
     const patient = this.#launches.get(params.launch);
-    let result = { error: 'invalid_request' };
-    if (params.aud === this.fhir && (!params.launch || this.#launches.delete(params.launch))) {
+    let result = { error: 'invalid_request', error_description: 'no such launch' };
+    const isForThisServer = params.aud === this.fhir || !params.scope.includes('fhirUser');
+    if (isForThisServer && (!params.launch || this.#launches.delete(params.launch))) {
       const grant = new provider.Grant({ accountId: this.user, clientId: params.client_id });
       grant.addOIDCScope(params.scope);
       result = { login: { accountId: this.user }, consent: { grantId: await grant.save() } };

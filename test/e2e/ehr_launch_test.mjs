@@ -7,7 +7,15 @@ import { until } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { HospitalWithEhr } from './ehr/hospital.mjs';
-import { linksEnd, readerBesideThePassphrase, sharedComputer, wrongLaunches, wrongLinks, wrongSettings } from './ehr/refusals.mjs';
+import {
+  linksEnd,
+  readerBesideThePassphrase,
+  sharedComputer,
+  withoutAnEhr,
+  wrongLaunches,
+  wrongLinks,
+  wrongSettings,
+} from './ehr/refusals.mjs';
 import { searchByNumber } from './ehr/searches.mjs';
 import { Person } from './pages/person.mjs';
 
@@ -107,7 +115,7 @@ async function linking() {
   await lee.fill('Your passphrase', net.passphrase);
   await look(lee, 'link');
   await lee.press("Continue to the hospital's sign-in");
-  await lee.sees('lee@hospital.example');
+  await lee.sees('Practitioner lee');
   await look(lee, 'confirm');
   await lee.press('Yes, link it');
   await lee.button('Unlink').waitFor();
@@ -225,7 +233,7 @@ await runAndReset(net, async () => {
   } finally {
     await browser.close();
   }
-  for (const work of [wrongLinks, wrongLaunches, readerBesideThePassphrase, sharedComputer, linksEnd]) await step(work);
+  for (const work of [wrongLinks, wrongLaunches, readerBesideThePassphrase, sharedComputer, linksEnd, withoutAnEhr]) await step(work);
   assert.deepEqual(wrong, []);
   await net.down();
 });

@@ -9,6 +9,7 @@
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/text/base64.h"
+#include "core/clinical/text/format.h"
 
 namespace caduceus {
 namespace {
@@ -66,14 +67,18 @@ bool is_for_client(const nlohmann::json& claims, const std::string& client_id) {
   return is_among && (claims.contains("azp") ? string_member(claims, "azp") == client_id : audience.size() == 1);
 }
 
-Result<void> check_token_times(const nlohmann::json& claims, Time now) {
+Result<void> check_token_times(const nlohmann::json& claims, const ExpectedIdToken& expected) {
   constexpr double skew = 60;  // seconds
-  const double seconds = static_cast<double>(now.value()) / 1000;
+  const double seconds = static_cast<double>(expected.now.value()) / 1000;
   const nlohmann::json none, expires = claims.value("exp", none), issued = claims.value("iat", none), begins = claims.value("nbf", issued);
   if (!expires.is_number() || !issued.is_number() || !begins.is_number()) return failure("the ID token is malformed"_t);
   if (expires.get<double>() + skew <= seconds) return failure("the ID token has expired: check the clocks of both servers"_t);
   if (std::max(issued.get<double>(), begins.get<double>()) - skew > seconds)
     return failure("the ID token is not valid yet: check the clocks of both servers"_t);
+  const nlohmann::json signed_in = claims.value("auth_time", none);
+  if (expected.sign_in_asked && signed_in.is_number() &&
+      signed_in.get<double>() + skew < static_cast<double>(expected.sign_in_asked->value()) / 1000)
+    return failure("the identity provider used an earlier sign-in, which may be a colleague's: sign out there, and link again"_t);
   return {};
 }
 
@@ -90,14 +95,14 @@ Result<ProviderAccount> check_id_token(std::string_view token, const nlohmann::j
   if (const std::string issuer = string_member(claims, "iss"); issuer != expected.issuer)
     return failure("the ID token is from another issuer than the configured one: {0}"_t, {shown_text(issuer, 200)});
   if (!is_for_client(claims, expected.client_id)) return failure("the ID token is for another audience than this portal"_t);
-  TRY_VOID(check_token_times(claims, expected.now));
+  TRY_VOID(check_token_times(claims, expected));
+  if (string_member(claims, "nonce").empty()) return failure("the ID token has no nonce: set the identity provider to return it"_t);
   if (string_member(claims, "nonce") != expected.nonce) return failure("the ID token has the nonce of another sign-in"_t);
-  ProviderAccount account{string_member(claims, "sub"), {}};
-  if (account.subject.empty() || account.subject.size() > longest_subject) return failure("the ID token names no subject"_t);
-  for (const char* const claim : {"preferred_username", "email", "name", "fhirUser", "sub"}) {
-    if (account.name.empty()) account.name = shown_text(string_member(claims, claim), longest_subject);
-  }
-  return account;
+  const std::string subject = string_member(claims, "sub");
+  if (subject.empty() || subject.size() > longest_subject) return failure("the ID token names no subject"_t);
+  const std::string login = clinical::first_of({string_member(claims, "preferred_username"), string_member(claims, "email")});
+  return ProviderAccount{subject, shown_text(clinical::joined({string_member(claims, "name"), login}, ", "), longest_subject),
+                         string_member(claims, "fhirUser"), claims.value("auth_time", nlohmann::json()).is_number()};
 }
 
 }  // namespace caduceus

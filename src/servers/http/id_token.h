@@ -2,6 +2,7 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 
 #include "core/base/number.h"
@@ -12,12 +13,15 @@ namespace caduceus {
 struct ExpectedIdToken {
   std::string issuer, client_id, nonce;
   Time now;
+  std::optional<Time> sign_in_asked{};  // when the provider was asked to have the user sign in again
 };
 
 // A user of the identity provider.
 struct ProviderAccount {
   std::string subject;  // alone identifies the user
-  std::string name;     // is only shown
+  std::string name;     // is only shown; empty if the token has none
+  std::string fhir_user;  // SMART's reference to the user's resource, or empty
+  bool has_sign_in_time = false;
 };
 
 // Accepts RS256 and ES256 by any key of the provider's JWK set, since some providers name none. Clocks may differ by a minute.

@@ -72,7 +72,7 @@ struct IdTokenTest : testing::Test {
   }
   // Returns the account's name, or why the token is refused.
   [[nodiscard]] std::string verdict(const std::string& token) const {
-    const auto account = check_id_token(token, {{"keys", keys}}, {"https://idp.example", "portal", "n1", Time(now * 1000)});
+    const auto account = check_id_token(token, {{"keys", keys}}, {"https://idp.example", "portal", "n1", Time(now * 1000), asked});
     return account ? account->subject + " " + account->name : account.error().message;
   }
   void expect_verdict(const json& changes, const std::string& beginning) const {
@@ -80,6 +80,7 @@ struct IdTokenTest : testing::Test {
     EXPECT_TRUE(found.starts_with(beginning)) << changes << ": " << found;
   }
 
+  std::optional<Time> asked;
   TokenSigner signer;
   json keys = json::array({7, json::object(), signer.jwk()});
 };
@@ -87,7 +88,7 @@ struct IdTokenTest : testing::Test {
 TEST_F(IdTokenTest, AcceptsBothAlgorithmsByAnyPublishedKey) {
   const TokenSigner rsa(2048);
   keys.push_back(rsa.jwk());
-  EXPECT_EQ(verdict(rsa.sign(claims())), "u7 u7");
+  EXPECT_EQ(verdict(rsa.sign(claims())), "u7 ");
   EXPECT_EQ(verdict(signer.sign(claims({{"preferred_username", "lee"}}), {{"kid", "unknown"}})), "u7 lee");
 }
 
@@ -101,7 +102,7 @@ TEST_F(IdTokenTest, RefusesEachWrongClaimByName) {
   expect_verdict({{"aud", json::array({"portal"})}}, "u7");
   expect_verdict({{"aud", json::array({"other", "portal"})}, {"azp", "portal"}}, "u7");
   expect_verdict({{"nonce", "n2"}}, "the ID token has the nonce of another");
-  expect_verdict({{"nonce", nullptr}}, "the ID token has the nonce of another");
+  expect_verdict({{"nonce", nullptr}}, "the ID token has no nonce");
   for (const json& subject : {json(""), json(7), json(std::string(256, 'a'))})
     expect_verdict({{"sub", subject}}, "the ID token names no subject");
 }
@@ -114,6 +115,15 @@ TEST_F(IdTokenTest, AllowsAMinuteBetweenTheClocks) {
   expect_verdict({{"nbf", now + 61}}, "the ID token is not valid yet");
   for (const json& changes : {json{{"exp", nullptr}}, json{{"iat", nullptr}}, json{{"exp", "9999999999"}}})
     expect_verdict(changes, "the ID token is malformed");
+}
+
+TEST_F(IdTokenTest, ALinkNeedsASignInAfterItBeganAndShowsTheName) {
+  const json hours_old{{"auth_time", now - 10'800}};
+  expect_verdict(hours_old, "u7");
+  asked = Time((now - 100) * 1000);
+  expect_verdict(hours_old, "the identity provider used an earlier sign-in");
+  expect_verdict({{"auth_time", now - 161}}, "the identity provider used an earlier sign-in");
+  expect_verdict({{"auth_time", now - 160}, {"name", "Min Lee"}, {"preferred_username", "e4711"}}, "u7 Min Lee, e4711");
 }
 
 TEST_F(IdTokenTest, RefusesWhatTheProviderHasNotSigned) {

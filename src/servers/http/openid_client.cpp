@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <iostream>
 
 #include "core/base/bounded_json.h"
 #include "core/base/check.h"
@@ -57,6 +58,12 @@ bool is_protected_url(const std::string& url) {
     return false;
   const std::string host = part(CURLUPART_HOST);
   return url.starts_with("https://") || (url.starts_with("http://") && (host == "127.0.0.1" || host == "localhost" || host == "[::1]"));
+}
+
+Failure provider_refusal(std::string_view error, std::string_view description) {
+  if (!description.empty()) std::cerr << "the identity provider describes its error: " + shown_text(description, 500) + "\n";
+  if (error == "invalid_grant") return {"the identity provider refused the code, which was already used or has expired (invalid_grant)"_t};
+  return {"the identity provider refused the portal's request ({0})"_t, {shown_text(error, 60)}};
 }
 
 struct OpenIdClient::Reply {
@@ -148,8 +155,9 @@ Result<OpenIdAttempt> OpenIdClient::begin(const Purpose& purpose, Rng& rng) cons
                         string_member(provider, "token_endpoint"),
                         string_member(provider, "jwks_uri"),
                         string_member(provider, "authorization_endpoint"),
-                        !purpose.launch.empty()};
-  std::string scope = settings_.ehr.empty() ? "openid" : "openid fhirUser";
+                        !purpose.launch.empty(),
+                        purpose.is_fresh ? std::optional(wall_clock()) : std::nullopt};
+  std::string scope = settings_.ehr.empty() ? "openid profile" : "openid fhirUser";
   if (attempt.is_launch) scope += " launch " + settings_.launch_scope;
   attempt.url += attempt.url.find('?') == std::string::npos ? '?' : '&';
   attempt.url += form_of({{"response_type", "code"},
@@ -162,7 +170,9 @@ Result<OpenIdAttempt> OpenIdClient::begin(const Purpose& purpose, Rng& rng) cons
                           {"code_challenge_method", "S256"},
                           {"aud", settings_.ehr},
                           {"launch", purpose.launch},
-                          {"prompt", purpose.is_fresh ? "login" : ""}});
+                          {"prompt", purpose.is_fresh ? "login" : ""},
+                          // This obliges the provider to send auth_time.
+                          {"max_age", purpose.is_fresh ? "60" : ""}});
   return attempt;
 }
 
@@ -178,28 +188,31 @@ Result<nlohmann::json> OpenIdClient::redeem(const OpenIdAttempt& attempt, const 
                               {"client_id", is_public ? settings_.client_id : ""}});
   TRY(const Reply reply, send(attempt.token_endpoint, std::move(authorization), std::move(form)));
   nlohmann::json tokens = reply.tree();
-  const std::string error = shown_text(string_member(tokens, "error"), 60);
-  if (error == "invalid_grant")
-    return failure("the identity provider refused the code, which was already used or has expired (invalid_grant)"_t);
-  if (reply.status != 200)
-    return failure("the identity provider refused the portal's request ({0})"_t, {error.empty() ? std::to_string(reply.status) : error});
+  if (const std::string error = string_member(tokens, "error"); reply.status != 200 || !error.empty())
+    return failure(provider_refusal(error.empty() ? std::to_string(reply.status) : error, string_member(tokens, "error_description")));
   if (string_member(tokens, "id_token").empty())
     return failure("the identity provider sent no ID token: allow the scope openid for this client"_t);
   return tokens;
 }
 
-Result<clinical::Person> OpenIdClient::read_patient(const nlohmann::json& tokens) const {
-  const std::string id = string_member(tokens, "patient");
-  if (id.empty()) return failure("the EHR named no patient: open a patient's chart there first"_t);
+Result<clinical::Person> OpenIdClient::read_person(const nlohmann::json& tokens, const std::string& type, const std::string& id) const {
   std::string authorization = "Bearer " + string_member(tokens, "access_token");
-  if (!is_fhir_id(id) || !std::ranges::all_of(authorization, [](unsigned char one) { return std::isprint(one) != 0; }))
+  if (!is_fhir_id(type) || !is_fhir_id(id) || !std::ranges::all_of(authorization, [](unsigned char one) { return std::isprint(one) != 0; }))
     return failure("the EHR sent a malformed patient id or access token"_t);
-  TRY(const Reply reply, get(without_last_slash(settings_.ehr) + "/Patient/" + id, std::move(authorization)));
+  TRY(const Reply reply, get(without_last_slash(settings_.ehr) + "/" + type + "/" + id, std::move(authorization)));
   const nlohmann::json tree = reply.tree();
   const clinical::Resources resources(as_text(reply.body.expose()));
-  if (string_member(tree, "resourceType") != "Patient" || string_member(tree, "id") != id || resources.all().empty())
+  if (string_member(tree, "resourceType") != type || string_member(tree, "id") != id || resources.all().empty())
     return failure("the EHR returned another resource than the launch's patient"_t);
   return clinical::person_of(*resources.all().front().value);
+}
+
+std::string OpenIdClient::read_user_name(const nlohmann::json& tokens, std::string_view reference) const {
+  if (const std::string base = without_last_slash(settings_.ehr) + "/"; reference.starts_with(base)) reference.remove_prefix(base.size());
+  const std::size_t slash = reference.find('/');
+  if (settings_.ehr.empty() || slash == std::string_view::npos) return {};
+  const auto user = read_person(tokens, std::string(reference.substr(0, slash)), std::string(reference.substr(slash + 1)));
+  return user ? shown_text(user->name(), 255) : "";
 }
 
 Result<OpenIdResult> OpenIdClient::finish(const OpenIdAttempt& attempt, const std::string& code,
@@ -208,11 +221,20 @@ Result<OpenIdResult> OpenIdClient::finish(const OpenIdAttempt& attempt, const st
     return failure("the answer is from another issuer than the configured one: {0}"_t, {shown_text(*iss, 200)});
   TRY(const nlohmann::json tokens, redeem(attempt, code));
   TRY(const Reply keys, get(attempt.jwks_uri));
-  TRY(ProviderAccount account,
-      check_id_token(string_member(tokens, "id_token"), keys.tree(), {settings_.issuer, settings_.client_id, attempt.nonce, wall_clock()}));
+  TRY(ProviderAccount account, check_id_token(string_member(tokens, "id_token"), keys.tree(),
+                                              {settings_.issuer, settings_.client_id, attempt.nonce, wall_clock(), attempt.sign_in_asked}));
+  if (attempt.sign_in_asked && account.name.empty()) {
+    account.name = read_user_name(tokens, account.fhir_user);
+    // Either the name or a new sign-in has to show that the account is not a colleague's.
+    if (account.name.empty() && !account.has_sign_in_time)
+      return failure("the identity provider does not say whose account this is: set it to send the user's name, or auth_time"_t);
+    if (account.name.empty()) account.name = shown_text(account.subject, 255);
+  }
   OpenIdResult result{std::move(account), {}};
   if (attempt.is_launch) {
-    TRY(result.patient, read_patient(tokens));
+    const std::string patient = string_member(tokens, "patient");
+    if (patient.empty()) return failure("the EHR named no patient: open a patient's chart there first"_t);
+    TRY(result.patient, read_person(tokens, "Patient", patient));
   }
   return result;
 }

@@ -27,6 +27,7 @@ struct OpenIdAttempt {
   std::string token_endpoint, jwks_uri;
   std::string url;  // where the browser goes
   bool is_launch = false;
+  std::optional<Time> sign_in_asked;  // of a fresh one
 };
 
 struct OpenIdResult {
@@ -36,6 +37,9 @@ struct OpenIdResult {
 
 // Says whether a URL has HTTPS, or HTTP on loopback, and no user name.
 [[nodiscard]] bool is_protected_url(const std::string& url);
+
+// Names the provider's error code. Its description is only logged, since it is meant for administrators.
+[[nodiscard]] Failure provider_refusal(std::string_view error, std::string_view description);
 
 // Any thread may use it. A call waits up to ten seconds for each of at most three requests.
 class OpenIdClient {
@@ -52,7 +56,8 @@ class OpenIdClient {
   };
   // Failure: discovery does not answer, or names another issuer.
   [[nodiscard]] Result<OpenIdAttempt> begin(const Purpose& purpose, Rng& rng) const;
-  // Redeems the code, checks the ID token, and reads the launch's Patient. `iss` is the callback's, which is optional (RFC 9207).
+  // Redeems the code, checks the ID token, and reads the launch's Patient or a fresh sign-in's user.
+  // `iss` is the callback's, which is optional (RFC 9207).
   // Failure: says which step was refused, and why.
   [[nodiscard]] Result<OpenIdResult> finish(const OpenIdAttempt& attempt, const std::string& code,
                                             const std::optional<std::string>& iss) const;
@@ -64,7 +69,9 @@ class OpenIdClient {
   [[nodiscard]] Result<Reply> get(const std::string& url, std::string authorization = {}) const;
   [[nodiscard]] Result<nlohmann::json> discover() const;
   [[nodiscard]] Result<nlohmann::json> redeem(const OpenIdAttempt& attempt, const std::string& code) const;
-  [[nodiscard]] Result<clinical::Person> read_patient(const nlohmann::json& tokens) const;
+  [[nodiscard]] Result<clinical::Person> read_person(const nlohmann::json& tokens, const std::string& type, const std::string& id) const;
+  // Returns nothing if the reference leads out of the EHR, or the EHR does not give the name.
+  [[nodiscard]] std::string read_user_name(const nlohmann::json& tokens, std::string_view reference) const;
 
   OpenIdSettings settings_;
   SecretBytes secret_;

@@ -150,8 +150,8 @@ void PortalLaunch::come_back(const HouseAskerPointer& asker, const HttpRequest& 
   };
   const std::string code = request.argument("code").value_or("");
   if (code.empty()) {
-    const std::string error = shown_text(request.argument("error").value_or("code"), 60);
-    return refuse_arrival(*asker, Failure("the identity provider refused the portal's request ({0})"_t, {error}));
+    const std::string error = request.argument("error").value_or("code");
+    return refuse_arrival(*asker, provider_refusal(error, request.argument("error_description").value_or("")));
   }
   const bool is_posted = post(asker, [this, asker, flow = *flow, code, iss = request.argument("iss")] {
     const auto result = settings_.provider->finish(flow->attempt, code, iss);

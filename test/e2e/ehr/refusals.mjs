@@ -38,7 +38,27 @@ export async function wrongLinks(net) {
   const ticket = await kim.beginLink();
   isRefused(await lee.house(`sign-on/confirm?ticket=${ticket}`), 403, 'began in another browser');
   isRefused(await kim.house(`sign-on/confirm?ticket=${ticket}`), 409, 'already linked to another doctor');
+
+  const linkWith = async (claims) => {
+    net.ehr.faults = { claims };
+    const answer = await kim.follow((await kim.house('sign-on/link', net.passphrase)).json.url);
+    net.ehr.faults = {};
+    return answer;
+  };
+  isRefused(await linkWith({ auth_time: Math.floor(Date.now() / 1000) - 10_800 }), 403, 'used an earlier sign-in');
+  const fhirUser = `${net.ehr.issuer}/other/Practitioner/lee`;
+  isRefused(await linkWith({ auth_time: undefined, fhirUser }), 403, 'does not say whose account');
+  assert.ok(!net.ehr.requests.some((path) => path.startsWith('/other/')), 'the access token has left the FHIR server');
+  // Either the name or the time of the sign-in is enough.
+  for (const claims of [{ fhirUser }, { auth_time: undefined, fhirUser: `${net.ehr.fhir}/Practitioner/lee` }])
+    assert.match((await linkWith(claims)).url.hash, /^#link=/);
   for (const one of [lee, kim]) await one.house('sign-out');
+}
+
+export async function withoutAnEhr(net) {
+  await net.restartWith({ 'single-sign-on': 'yes', 'ehr-fhir': undefined, 'ehr-origins': undefined });
+  const kim = await new BareBrowser(net).signIn('dr-kim');
+  assert.equal((await kim.house(`sign-on/candidate?ticket=${await kim.beginLink()}`)).json.account, 'lee@hospital.example');
 }
 
 export async function wrongLaunches(net) {
@@ -67,6 +87,7 @@ export async function wrongLaunches(net) {
   isRefused(elsewhere, 403, 'another issuer than the configured EHR');
   assert.deepEqual([elsewhere.text.includes('<b>'), ehr.requests.length], [false, before]);
   isRefused(await browser.follow(`/launch?iss=${ehr.fhir}/&launch=unknown`), 403, 'invalid_request');
+  await until("the log has the provider's description", () => net.daemon('h1').errors.includes('no such launch'));
   ehr.faults = { discovery: { issuer: 'https://other.example' } };
   isRefused(await browser.follow(ehr.launchUrl('nora')), 503, 'discovery document names another issuer');
   ehr.faults = {};
