@@ -9,6 +9,7 @@ import { importJWK, jwtVerify } from 'jose';
 
 export class PushService {
   connections = 0;
+  contacts = new Set(); // that the senders have named
   faults = [];
   sizes = new Set(); // of the encrypted bodies
   subscriptions = new Map(); // by endpoint
@@ -44,7 +45,8 @@ export class PushService {
     const jwk = { kty: 'EC', crv: 'P-256', x: serverKey.toString('base64url', 1, 33), y: serverKey.toString('base64url', 33) };
     const { payload } = await jwtVerify(token, await importJWK(jwk, 'ES256'), { audience: this.origin, algorithms: ['ES256'] });
     assert(payload.exp < Date.now() / 1000 + 86_400);
-    assert.match(payload.sub, /^mailto:.+@/);
+    assert.match(payload.sub, /^(mailto:.+@|https:\/\/)/);
+    this.contacts.add(payload.sub);
     assert.match(request.headers.ttl, /^\d+$/);
     assert.equal(request.headers['content-encoding'], 'aes128gcm');
     const body = await buffer(request);

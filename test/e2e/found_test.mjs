@@ -90,6 +90,8 @@ async function saysItsLimits() {
   await as('ann', 'patient start ann.invitation');
   assert.match(await warnings(), /Emergency cards.*\n.*master secrets.*\n.*only member/);
   assert.equal((await as('ann', 'patient status')).small_network, true);
+  // No browser subscribes here, so the node contacts no push service.
+  assert.match((await as('ann', 'patient notifications')).push_key, /^04/);
   await refused(/at least four hospitals/, 'ann', 'patient emergency card');
   await refused(/needs four members/, 'h1', 'hospital hand-over');
   await as('h1', `hospital cancel-invitation --identity ${(await invite('eve')).identity}`);

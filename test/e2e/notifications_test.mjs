@@ -28,7 +28,16 @@ const kindsAt = (subscription) => subscription.messages.map((one) => one.kind);
 let phone;
 
 async function restartHost({ server = mail, signal } = {}) {
-  const smtp = ['--smtp', server.url, '--smtp-user', 'records', '--smtp-password-file', password, '--smtp-ca', certificate];
+  const smtp = [
+    '--smtp',
+    server.url,
+    '--smtp-user',
+    'records@hospital.example',
+    '--smtp-password-file',
+    password,
+    '--smtp-ca',
+    certificate,
+  ];
   net.serveOptions.h1 = [...from, '--push-services', push.origin, ...smtp];
   await net.daemon('h1').stop({ signal });
   await net.start('h1');

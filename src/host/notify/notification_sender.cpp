@@ -3,6 +3,7 @@
 #include <curl/curl.h>
 #include <unistd.h>
 
+#include "core/base/shown_text.h"
 #include "host/notify/notification_text.h"
 
 namespace caduceus {
@@ -13,7 +14,30 @@ using roles::SendOutcome;
 constexpr std::uint64_t sender_hour = 3'600'000;  // ms
 constexpr std::size_t most_remembered = 4096;  // tokens, and pauses: patients choose their endpoints
 
-// One request by libcurl, which follows no redirect. The body of the answer is dropped.
+// Splits a text into runs of letters and digits, and runs of other bytes.
+std::vector<std::string_view> runs_of(std::string_view text) {
+  const auto is_word = [](unsigned char one) { return std::isalnum(one) != 0; };
+  std::vector<std::string_view> runs;
+  while (!text.empty()) {
+    runs.emplace_back(text.begin(), std::ranges::find(text, !is_word(text.front()), is_word));
+    text.remove_prefix(runs.back().size());
+  }
+  return runs;
+}
+
+// Servers quote an address whole or in parts, and in any case, so each of its words is left out.
+std::string without_address(std::string_view text, std::string_view address) {
+  const auto lower = [](unsigned char one) { return std::tolower(one); };
+  const std::vector<std::string_view> hidden = runs_of(address);
+  std::string rest;
+  for (const std::string_view run : runs_of(text)) {
+    const auto is_same = [&](std::string_view one) { return std::ranges::equal(run, one, {}, lower, lower); };
+    rest += std::isalnum(static_cast<unsigned char>(run.front())) != 0 && std::ranges::any_of(hidden, is_same) ? "*" : run;
+  }
+  return rest;
+}
+
+// One request by libcurl, which follows no redirect.
 class Transfer {
  public:
   Transfer(const std::string& url, const char* protocols, const std::atomic<bool>& is_stopping) {
@@ -25,7 +49,13 @@ class Transfer {
     set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_CONNECTTIMEOUT, 10L);
     set(CURLOPT_TIMEOUT, 30L);
-    set(CURLOPT_WRITEFUNCTION, +[](char* /*data*/, std::size_t size, std::size_t count, void* /*user*/) { return size * count; });
+    set(CURLOPT_ERRORBUFFER, error_.data());
+    set(CURLOPT_WRITEFUNCTION, &take_reason);
+    set(CURLOPT_WRITEDATA, &reason_);
+    if (url.starts_with("smtp")) {
+      set(CURLOPT_HEADERFUNCTION, &take_smtp_reply);
+      set(CURLOPT_HEADERDATA, &reason_);
+    }
     set(CURLOPT_NOPROGRESS, 0L);
     set(CURLOPT_XFERINFODATA, &is_stopping);
     set(
@@ -58,14 +88,37 @@ class Transfer {
     CHECK(curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &seconds) == CURLE_OK);
     return static_cast<std::uint64_t>(std::clamp<curl_off_t>(seconds, 0, 86'400)) * 1000;
   }
-  [[nodiscard]] std::string trouble_at(std::string_view server) const {
+  // Says whether the mail server knows no such recipient (RFC 3463, RFC 7505). The other codes 5.1.x are also given for a sender.
+  [[nodiscard]] bool is_unknown_mailbox() const {
+    const auto has_code = [&](const char* code) { return reason_.starts_with(code); };
+    return std::string_view(error_.data()).starts_with("RCPT") &&
+           std::ranges::any_of(std::array{"5.1.1 ", "5.1.2 ", "5.1.3 ", "5.1.6 ", "5.1.10 "}, has_code);
+  }
+  // `address` is what identifies the patient.
+  [[nodiscard]] std::string trouble_at(std::string_view server, std::string_view address) const {
     std::string text(server);
     if (status_ >= 300) text.append(" answered ").append(std::to_string(status_));
+    if (const std::string reason = shown_text(without_address(reason_, address), 200); !reason.empty()) return text + ": " + reason;
     if (code_ != CURLE_OK) text.append(": ").append(curl_easy_strerror(code_));
     return text;
   }
 
  private:
+  static std::size_t take_reason(char* data, std::size_t size, std::size_t count, void* user) {
+    constexpr std::size_t longest = 8192;
+    std::string& reason = *static_cast<std::string*>(user);
+    reason.append(data, std::min(size * count, longest - reason.size()));
+    return size * count;
+  }
+  // Keeps the lines of negative replies, without their number.
+  static std::size_t take_smtp_reply(char* line, std::size_t size, std::size_t count, void* user) {
+    constexpr std::size_t number = 4;
+    if (size * count > number && (*line == '4' || *line == '5')) take_reason(std::next(line, number), 1, (size * count) - number, user);
+    return size * count;
+  }
+
+  std::string reason_;  // what the server said: the body of an HTTP answer, or a negative SMTP reply
+  std::array<char, CURL_ERROR_SIZE> error_{};
   std::unique_ptr<curl_slist, void (*)(curl_slist*)> list_{nullptr, curl_slist_free_all};
   std::unique_ptr<CURL, void (*)(CURL*)> curl_{curl_easy_init(), curl_easy_cleanup};
   CURLcode code_ = CURLE_OK;
@@ -144,7 +197,7 @@ std::string NotificationSender::token_for(const std::string& origin) {
   auto& [made, token] = tokens_[origin];
   if (distance(made, now) >= 6 * sender_hour) {
     made = now;
-    token = key_.authorization(origin, "mailto:" + config_.from, now);
+    token = key_.authorization(origin, config_.push_contact, now);
   }
   return token;
 }
@@ -166,8 +219,9 @@ NotificationSender::Sent NotificationSender::push(const roles::QueuedNotificatio
   if (status == 404 || status == 410) return {SendOutcome::gone};
   // Microsoft's service throttles with 406.
   const bool may_pass = status < 200 || status == 406 || status == 408 || status == 429 || status >= 500;
-  if (!may_pass) return {SendOutcome::refused, transfer.trouble_at(origin)};
-  return {SendOutcome::try_again, transfer.trouble_at(origin), wall_clock() + transfer.retry_after()};
+  const std::string trouble = transfer.trouble_at(origin, notification.to.address.value.substr(origin.size()));
+  if (!may_pass) return {SendOutcome::refused, trouble};
+  return {SendOutcome::try_again, trouble, wall_clock() + transfer.retry_after()};
 }
 
 NotificationSender::Sent NotificationSender::email(const roles::QueuedNotification& notification) const {
@@ -180,6 +234,8 @@ NotificationSender::Sent NotificationSender::email(const roles::QueuedNotificati
     transfer.set(CURLOPT_USE_SSL, static_cast<long>(CURLUSESSL_ALL));
   }
   if (signs_in) {
+    // libcurl would prefer Kerberos, which Exchange offers, and then never try the password.
+    transfer.set(CURLOPT_LOGIN_OPTIONS, "AUTH=PLAIN;AUTH=LOGIN");
     transfer.set(CURLOPT_USERNAME, config_.smtp_user.c_str());
     transfer.set(CURLOPT_PASSWORD, smtp_password_.expose().data());
   }
@@ -191,11 +247,11 @@ NotificationSender::Sent NotificationSender::email(const roles::QueuedNotificati
   transfer.set(CURLOPT_READDATA, &rest);
   const CURLcode code = transfer.run();
   if (code == CURLE_OK) return {};
-  const std::string trouble = transfer.trouble_at(config_.smtp);
-  if (transfer.status() < 500) return {SendOutcome::try_again, trouble};
-  // A refused sign-in is for the operator to fix while the messages wait. Many attempts would lock the account.
-  if (code == CURLE_LOGIN_DENIED || transfer.status() == 530) return {SendOutcome::try_again, trouble, wall_clock() + sender_hour};
-  return {SendOutcome::refused, trouble};
+  const std::string trouble = transfer.trouble_at(config_.smtp, notification.to.address.value);
+  if (transfer.is_unknown_mailbox()) return {SendOutcome::refused, trouble};
+  // The operator can fix anything else while the messages wait. Many refused sign-ins would lock the account.
+  const bool is_denied = (code == CURLE_LOGIN_DENIED && transfer.status() >= 500) || transfer.status() == 530;
+  return {SendOutcome::try_again, trouble, is_denied ? wall_clock() + sender_hour : Time()};
 }
 
 }  // namespace caduceus

@@ -18,7 +18,8 @@ class NotificationSender {
 
   struct Config {
     std::vector<std::string> push_services;  // each passes is_push_service()
-    std::string from;  // passes is_email_address(); also the contact that push services are given
+    std::string from;  // passes is_email_address(); may be empty without e-mail
+    std::string push_contact;  // a mailto: or https: URL at which push services find the operator (RFC 8292)
     std::string smtp;  // a ServerOrigin with smtp or smtps; empty: no e-mail
     std::string smtp_user;
     std::filesystem::path smtp_ca;

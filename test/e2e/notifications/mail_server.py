@@ -1,6 +1,7 @@
 """mail_server.py [CERTIFICATE KEY PASSWORD_FILE]: runs aiosmtpd on loopback until standard input ends.
 
-Prints its port, and then each message, as lines of JSON. With the files, it requires STARTTLS and that password.
+Prints its port, and then each message, as lines of JSON. With the files, it requires STARTTLS and that password, and offers
+the mechanisms that Exchange does.
 """
 import asyncio
 import email.policy
@@ -19,6 +20,11 @@ class Printer:
         print(json.dumps(seen), flush=True)
         return "250 OK"
 
+    async def auth_GSSAPI(self, server, args):
+        return AuthResult(success=False, handled=False)
+
+    auth_NTLM = auth_GSSAPI
+
 
 def with_sign_in(certificate, key, password_file):
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -28,7 +34,8 @@ def with_sign_in(certificate, key, password_file):
     def check(server, session, envelope, mechanism, given):
         return AuthResult(success=given.password == password, handled=False)
 
-    return {"tls_context": tls, "require_starttls": True, "auth_required": True, "authenticator": check}
+    return {"tls_context": tls, "require_starttls": True, "auth_required": True, "authenticator": check,
+            "auth_exclude_mechanism": ["PLAIN"]}
 
 
 async def main():

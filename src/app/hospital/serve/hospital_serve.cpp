@@ -350,7 +350,7 @@ Result<void> note_pruning(const HospitalServeOptions& options) {
 }
 
 Result<void> serve_hospital(const HospitalServeOptions& options) {
-  TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options, options.config_file));
+  TRY(SecretBytes smtp_password, options.notifications.check_and_read_password(options, options.config_file, options.door.url));
   const HospitalFolder folder(options.directory);
   TRY(const sup::Genesis genesis, folder.genesis());
   TRY(const Network network, folder.network(genesis));
@@ -418,7 +418,7 @@ Result<void> serve_hospital(const HospitalServeOptions& options) {
   listeners.push_back(
       {"med_", {credentials(), ports.med, std::move(med_peers_of_ours), {}, MedServer::limits(), {}}, node->med().events()});
   ShareFile shares(options.directory / "shares");
-  NotificationSender sender(loop, options.notifications.config, std::move(smtp_password), secrets.table_key(),
+  NotificationSender sender(loop, options.notifications.with_contact(options.door.url), std::move(smtp_password), secrets.table_key(),
                             folder.path() / notification_failures_note);
   RecordServer::Options record_options{std::chrono::seconds(config.publish_seconds), folder.checkpoint(), {}, &shares, &sender};
   record_options.successors = successor_options(network.pkg, secrets);

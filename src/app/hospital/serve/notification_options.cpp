@@ -13,8 +13,7 @@ void NotificationOptions::declare(const Command& command) {
   command
       .add_option("--push-services", config.push_services,
                   "Send Web Push notifications, only to these services: https://NAME or https://*.NAME; off by default"_t)
-      .delimiter(',')
-      .needs(from);
+      .delimiter(',');
   const Option server =
       command.add_option("--smtp", config.smtp, "Send e-mail notifications through smtp://HOST:PORT or smtps://HOST:PORT; off by default"_t)
           .needs(from);
@@ -29,13 +28,14 @@ void NotificationOptions::declare(const Command& command) {
       .needs(server);
 }
 
-Result<SecretBytes> NotificationOptions::check_and_read_password(const LanguageOption& words,
-                                                                 const std::filesystem::path& config_file) const {
+Result<SecretBytes> NotificationOptions::check_and_read_password(const LanguageOption& words, const std::filesystem::path& config_file,
+                                                                 const std::string& gateway_url) const {
   const auto wrong = [&](const std::string& name, const std::string& value, const std::string& why) {
     return at_setting(config_file, {name}, value, Failure(why));
   };
   if (config.push_services.empty() && config.smtp.empty()) return SecretBytes();
-  if (!roles::is_email_address(config.from))
+  const bool uses_from = !config.from.empty() || !config.smtp.empty() || gateway_url.empty();
+  if (uses_from && !roles::is_email_address(config.from))
     return wrong("notify-from", config.from, words.say("give --notify-from as an e-mail address, such as records@hospital.example"_t));
   for (const std::string& service : config.push_services) {
     if (!roles::is_push_service(service))
@@ -55,6 +55,13 @@ Result<SecretBytes> NotificationOptions::check_and_read_password(const LanguageO
                  words.say("cannot read {0}: give --smtp-ca a file of CA certificates"_t, {config.smtp_ca.string()}));
   if (smtp_password_file.empty()) return SecretBytes();
   return read_passphrase(ReadFromFile{smtp_password_file}, "");
+}
+
+NotificationSender::Config NotificationOptions::with_contact(const std::string& gateway_url) const {
+  NotificationSender::Config all = config;
+  all.push_contact = config.from.empty() ? gateway_url : "mailto:" + config.from;
+  if (all.push_contact.starts_with("http:")) all.push_contact.insert(4, "s");  // a trial's gateway on loopback
+  return all;
 }
 
 }  // namespace caduceus

@@ -24,6 +24,9 @@ constexpr unsigned portal_offset = 3, gateway_offset = 4, metrics_offset = 8;  /
 constexpr std::string_view settings_heading = "# Written by caduceus. Restart the node after a change.\n";
 constexpr std::string_view unshown_secrets_file = "secrets-not-shown";
 constexpr const char* first_login = "operator";
+// The node contacts one of these only for a patient whose browser has subscribed there.
+constexpr const char* browsers_push_services =
+    "https://fcm.googleapis.com,https://jmt17.google.com,https://updates.push.services.mozilla.com,https://*.push.apple.com," "https://*.notify.windows.com";
 
 fs::path plain_folder(const fs::path& path) { return (fs::absolute(path) / "").lexically_normal().parent_path(); }
 
@@ -203,6 +206,7 @@ std::string NodeSetup::settings_text() const {
   set("doctors", quoted_path(directory_ / "doctors"));
   serve("gateway", gateway_offset);
   set("gateway-url", url(gateway_offset));
+  set("push-services", browsers_push_services);
   return text;
 }
 
