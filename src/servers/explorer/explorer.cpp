@@ -239,6 +239,7 @@ tl::expected<std::uint64_t, HttpResponse> Explorer::admit(HttpRequest& request) 
 }
 
 HttpResponse Explorer::refuse(const HttpRequest& request, unsigned status) {
+  if (status == 413) return refused(request, status, "the request is too large for this address"_t);
   return refused(request, status, status == 431 ? "the request's header is too long"_t : "the HTTP request is malformed"_t);
 }
 

@@ -106,6 +106,7 @@ TEST_F(explorer, what_is_not_there_is_said_in_words) {
   change.method = "POST";
   EXPECT_EQ(answer(change).status, 405U);
   EXPECT_EQ(explorer_.refuse(change, 431).status, 431U);
+  EXPECT_NE(explorer_.refuse(request("/chain/med/3.json"), 413).body.find("too large"), std::string::npos);
 }
 
 TEST_F(explorer, who_asks_too_often_has_to_wait) {
