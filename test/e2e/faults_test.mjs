@@ -1,7 +1,8 @@
 // What happens to a hospital in the field: the disk is full, the clock goes back an hour. Between real processes.
 //   node faults_test.mjs BUILD
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
@@ -10,6 +11,8 @@ import { expect } from '../../tools/demo/story.mjs';
 import { until } from '../../tools/devnet/patience.mjs';
 import { Devnet, forTest } from '../../tools/devnet/world.mjs';
 import { clockAhead } from './clock.mjs';
+import { exchangeOn, framed, order, oru, pid, result } from './feeds/hl7v2.mjs';
+import { linkPatient } from './feeds/patients.mjs';
 
 const net = new Devnet(forTest('faults'));
 const bundle = join(dirname(fileURLToPath(import.meta.url)), '../../tools/node_modules/cql-exec-fhir/test/fixtures/r4/Luna60_McCullough561_6662f0ca-b617-4e02-8f55-7275e9f49aa0.json');
@@ -43,6 +46,43 @@ function skip(what) {
   process.exitCode = 77;
 }
 
+const ports = { metrics: net.port + 44, mllp: net.port + 45, fhir: net.port + 46 };
+
+// Below 1 GiB the node goes on running, and tells every sender why it stores nothing.
+async function namesTheDisk(disk, plenty) {
+  const system = 'http://h2.example/mrn';
+  await net.of('h2', 'hospital', 'identifiers', '--system', `${system}|H2`);
+  await linkPatient(net, 'h2', { wallet: 'pat-b', name: 'Nora Vik', born: '1961-05-14', number: '7007' });
+  const { token } = await net.of('h2', 'hospital', 'token', 'make', '--name', 'ehr');
+  const readiness = (state) => until(`h2 says ${state}`, async () =>
+    (await (await globalThis.fetch(`http://127.0.0.1:${ports.metrics}/readyz`)).text()) === `${state}\n`);
+  const urea = oru([pid(7007), order('Urea'), result('Urea', 9)]);
+  const sendUrea = (onData = () => {}) => exchangeOn(connect(ports.mllp, '127.0.0.1').on('data', onData), framed(urea));
+  const names = (who, text) => expect(text.includes("the hospital's disk is full"), `${who} is told: ${text}`);
+
+  const { blocks, bfree, bsize } = statfsSync(disk);
+  execFileSync('mount', ['-o', `remount,size=${(blocks - bfree) * bsize + (800 << 20)}`, disk]);
+  await readiness('disk_full');
+  let said = '';
+  expect((await sendUrea((data) => { said += data; })).length === 0, 'an acknowledgement would keep the sender from repeating it');
+  names('the MLLP sender', said);
+  const posted = await globalThis.fetch(`http://127.0.0.1:${ports.fhir}/fhir/R4/AllergyIntolerance`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/fhir+json' },
+    body: JSON.stringify({ resourceType: 'AllergyIntolerance', code: { text: 'Latex' }, patient: { identifier: { system, value: '7007' } } }),
+  });
+  expect(posted.status === 503, `the FHIR sender gets status ${posted.status}`);
+  names('the FHIR sender', await posted.text());
+  mkdirSync(net.path('archive'));
+  writeFileSync(net.path('archive', 'urea.hl7'), urea);
+  names('the import', (await net.attemptOf('h2', 'hospital', 'import', net.path('archive'))).err);
+  names('the doctor', (await write(2)).err);
+
+  execFileSync('mount', ['-o', `remount,${plenty}`, disk]);
+  await readiness('ok');
+  expect(String(await sendUrea()) === 'AA stored', 'the repeated message is not stored');
+}
+
 // h2 on a file system of its own, which becomes as small as what is in it, and 1 MiB that h2 fills up itself.
 async function diskFull() {
   const plenty = 'size=4g';  // of which memory is taken for what is there
@@ -54,7 +94,10 @@ async function diskFull() {
     cpSync(net.path('h2'), join(small, 'h2'), { recursive: true });
     renameSync(net.path('h2'), net.path('h2.before'));
     execFileSync('ln', ['-s', join(small, 'h2'), net.path('h2')]);
+    net.serveOptions.h2 = Object.entries(ports).flatMap(([name, port]) => [`--${name}`, String(port)]);
     await net.start('h2');
+    await net.waitForSup(Date.now());
+    await namesTheDisk(small, plenty);
     await until('the disk is as small as that', () => {
       const { blocks, bfree, bsize } = statfsSync(small);  // and h2 may need more before mount is there: that is refused
       return spawnSync('mount', ['-o', `remount,size=${(blocks - bfree) * bsize + (1 << 20)}`, small]).status === 0;
@@ -66,7 +109,7 @@ async function diskFull() {
     // It says no for as long as its small writes still find room, and halts at the first that does not, saying why.
     await sleep(5000);
     const { pid, errors } = net.daemon('h2');
-    if (pid) expect(err.includes('hospital_busy'), `h2 goes on, and the doctor hears of another reason: ${err}`);
+    if (pid) expect(err.includes('disk_full'), `h2 goes on, and the doctor hears of another reason: ${err}`);
     else expect(/HALTED: .*(No space left|full)/.test(errors), `h2 does not say why it ended: ${errors.split('\n').at(-1)}`);
     expect((await net.attemptOf('h1', 'hospital', 'status')).status === 0, 'h1 ended as well');
     execFileSync('mount', ['-o', `remount,${plenty}`, small]);

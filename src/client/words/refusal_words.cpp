@@ -270,6 +270,7 @@ constexpr auto refusal_sentences = std::to_array<RefusalWords>({
     {"pool_share", "too many of your requests are waiting to be recorded: try again in a few minutes"_t},
     {"hospital_busy", busy},
     {"busy", busy},
+    {"disk_full", "the hospital's disk is full: tell the hospital, and try again when it has freed some space"_t},
     {"dropped", "the request timed out before it was recorded: try again"_t},
     {"no-commit-yet", "the network has only just begun: try again in a minute"_t},
     {"block-not-here", "this node does not have that block: check its height, or ask another node"_t},

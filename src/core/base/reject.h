@@ -179,6 +179,7 @@
   X(replica_full, "no room for more of what a patient's devices share")                                           \
   X(backups_full, "no room for more recovery backups")                                                            \
   X(hospital_busy, "too many requests are queued: ask again later")                                               \
+  X(disk_full, "the hospital's disk is full: ask again when its operator has freed space")                        \
   /* Consensus, §8. */                                                                                            \
   X(genesis_hospital, "a genesis member that is not a hospital, or is listed twice")                              \
   X(genesis_parameters, "parameters of the genesis out of their range")                                           \

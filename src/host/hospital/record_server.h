@@ -77,6 +77,7 @@ class RecordServer final : public TransportEvents {
     AnswerCounts answers;
     std::uint64_t callers = 0, backup_bytes = 0, backup_limit = 0;
     bool is_current = false;  // requests are not refused with Reject::sup_behind
+    bool has_room = true;  // nor with Reject::disk_full
     bool lacks_share = false;
     roles::RetirementAlarms retirement_alarms{};
     std::vector<roles::Feed> feeds{};

@@ -40,7 +40,7 @@ void RequestGate::admit_genuine(RecordCall call, const Serve& serve) {
 }
 
 Checked<void> RequestGate::check_node(RecordCall& call) {
-  if (call.row->waits_for(wait_for::disk_space) && !context_.has_room()) return reject(Reject::hospital_busy);
+  if (call.row->waits_for(wait_for::disk_space) && !context_.has_room()) return reject(Reject::disk_full);
   if (call.row->waits_for(wait_for::journal)) return context_.require(call, Durability::journalled);
   if (call.row->waits_for(wait_for::named_outage)) return context_.require(call, Durability::declared);
   return {};

@@ -129,8 +129,8 @@ void add_record_metrics(MetricsText& out, const RecordServer::Figures& figures) 
   out.add("caduceus_recovery_backup_limit_bytes", "The setting recovery-backups-gib.", figures.backup_limit);
   out.add("caduceus_record_connections", "Authenticated connections and wallet sessions at the records port.", figures.callers);
   const auto requests = [&](std::string_view outcome, std::uint64_t count) {
-    out.add("caduceus_record_requests_total", "Answers of the records service; unavailable is hospital_busy or sup_behind.", count,
-            metric_label("outcome", outcome));
+    out.add("caduceus_record_requests_total", "Answers of the records service; unavailable is hospital_busy, disk_full or sup_behind.",
+            count, metric_label("outcome", outcome));
   };
   requests("ok", figures.answers.served);
   requests("refused", figures.answers.refused);
@@ -198,7 +198,8 @@ Result<std::unique_ptr<HospitalMonitor>> HospitalMonitor::open(const std::string
 
 void HospitalMonitor::watch(boost::asio::io_context& loop, HospitalNode& node, RecordServer& records, const StorageWatch& blobs) {
   const RecordServer::Figures figures = records.figures();
-  MetricsService::Sample sample{MetricsService::Clock::now(), figures.is_current, {}, blobs.has_blobs(), blobs.has_database()};
+  MetricsService::Sample sample{MetricsService::Clock::now(), figures.is_current, {}, blobs.has_blobs(),
+                                blobs.has_database(),         figures.has_room};
   sample.metrics.add("caduceus_blobs_available", "1 if the directory or bucket with the records' contents takes writes.", sample.has_blobs);
   sample.metrics.add("caduceus_records_damaged", "Records of which no sound copy was found.", records.damage().damaged);
   sample.metrics.add("caduceus_blobs_repaired_total", "Damaged blobs that were replaced from the backup.", records.damage().repaired);

@@ -46,9 +46,10 @@ void MetricsService::serve(HttpRequest request, std::function<void(HttpResponse)
   const std::chrono::duration<double> silence = sample ? Clock::now() - sample->taken : Clock::duration();
   const bool is_turning = silence <= longest_loop_silence;
   const bool is_alive = is_turning && (!sample || sample->has_database),
-             is_ready = is_alive && sample && sample->serves_records && sample->has_blobs;
+             is_ready = is_alive && sample && sample->serves_records && sample->has_blobs && sample->has_room;
   std::string_view state = is_ready ? "ok" : "sup_behind";
   if (sample && !sample->has_blobs) state = "blobs_unavailable";
+  if (sample && !sample->has_room) state = "disk_full";
   if (!sample) state = "starting";
   if (!is_alive) state = is_turning ? "database_stalled" : "event_loop_stalled";
 

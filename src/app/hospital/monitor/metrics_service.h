@@ -38,6 +38,7 @@ class MetricsService final : public HttpService {
     MetricsText metrics;
     bool has_blobs = true;
     bool has_database = true;
+    bool has_room = true;  // on the data directory's disk
   };
 
   // `of_machine` adds what needs no event loop. It is called on the server's thread.

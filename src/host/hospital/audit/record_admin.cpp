@@ -133,7 +133,8 @@ void RecordAdmin::on(const RecordCall& call, const roles::AskOpaqueLog& ask) {
 Checked<void> RecordAdmin::on(const RecordCall& call, const roles::SetCaseNumber& ask) {
   const auto emergency = context_.chains().sup().emergency(ask.htxu);
   if (!emergency || emergency->terms.doctor != call.caller) return reject(Reject::request_unknown);
-  if (!ask.number.value.empty() && (!context_.has_room() || !case_number_budget_.take(to_string(call.caller), call.size, context_.now())))
+  if (!ask.number.value.empty() && !context_.has_room()) return reject(Reject::disk_full);
+  if (!ask.number.value.empty() && !case_number_budget_.take(to_string(call.caller), call.size, context_.now()))
     return reject(Reject::hospital_busy);
   roles::WriteSet step = context_.step();
   const roles::CaseNumber number = roles::set_case_number(step, call.caller, ask, context_.now());

@@ -120,7 +120,8 @@ Checked<void> RecordConsents::on(const RecordCall& call, const roles::AskMarks& 
 }
 
 Checked<void> RecordConsents::take_room(const RecordCall& call) {
-  if (!context_.has_room() || !budget_.take(to_string(call.caller), call.size, context_.now())) return reject(Reject::hospital_busy);
+  if (!context_.has_room()) return reject(Reject::disk_full);
+  if (!budget_.take(to_string(call.caller), call.size, context_.now())) return reject(Reject::hospital_busy);
   return {};
 }
 

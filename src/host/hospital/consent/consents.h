@@ -24,7 +24,7 @@ class RecordConsents {
   static constexpr std::uint64_t daily_bytes = 32U << 20U;  // of the requests by which one patient leaves terms or grants
   static constexpr std::size_t most_patients = 4096;
 
-  // Errors: hospital_busy.
+  // Errors: disk_full, hospital_busy.
   [[nodiscard]] Checked<void> take_room(const RecordCall& call);
   void tell_held_back(const RecordCall& call, const Policy& policy, bool has_terms);
   // Errors: team_other, and those of hospital_view() and check_still_licensed(). The signature is not verified.

@@ -144,9 +144,10 @@ void RecordSlots::on(const RecordCall& call, roles::BringSlot bring) {
 void RecordSlots::take(const RecordCall& call, const std::shared_ptr<Arrival>& arrival) {
   const auto shares = context_.shares();
   if (!arrival->bars && !shares && shares.error() == Reject::custody_none) return context_.refuse(call, Reject::custody_none);
-  const bool is_too_much =
-      arrival->slot && !arrival->is_verified && (!context_.has_room() || !verified_.take(to_string(call.caller), 1, context_.now()));
-  if (is_too_much) return context_.refuse(call, Reject::hospital_busy);
+  if (arrival->slot && !arrival->is_verified) {
+    if (!context_.has_room()) return context_.refuse(call, Reject::disk_full);
+    if (!verified_.take(to_string(call.caller), 1, context_.now())) return context_.refuse(call, Reject::hospital_busy);
+  }
   context_.work(
       [this, arrival, known = context_.step().get(roles::med_accounts, arrival->patient)](RecordContext::Worker& /*own*/) -> Checked<void> {
         TRY_VOID(arrival->verify());
