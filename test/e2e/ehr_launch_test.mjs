@@ -7,8 +7,21 @@ import { until } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { HospitalWithEhr } from './ehr/hospital.mjs';
+<<<<<<< HEAD
 import { linksEnd, readerBesideThePassphrase, sharedComputer, wrongLaunches, wrongLinks, wrongSettings } from './ehr/refusals.mjs';
 import { readAfterWrite, searchByNumber } from './ehr/searches.mjs';
+=======
+import {
+  linksEnd,
+  readerBesideThePassphrase,
+  sharedComputer,
+  withoutAnEhr,
+  wrongLaunches,
+  wrongLinks,
+  wrongSettings,
+} from './ehr/refusals.mjs';
+import { searchByNumber } from './ehr/searches.mjs';
+>>>>>>> w118-refusals
 import { Person } from './pages/person.mjs';
 
 const net = new HospitalWithEhr(forTest('ehr-launch'));
@@ -107,7 +120,7 @@ async function linking() {
   await lee.fill('Your passphrase', net.passphrase);
   await look(lee, 'link');
   await lee.press("Continue to the hospital's sign-in");
-  await lee.sees('lee@hospital.example');
+  await lee.sees('Practitioner lee');
   await look(lee, 'confirm');
   await lee.press('Yes, link it');
   await lee.button('Unlink').waitFor();
@@ -226,7 +239,7 @@ await runAndReset(net, async () => {
   } finally {
     await browser.close();
   }
-  for (const work of [wrongLinks, wrongLaunches, readerBesideThePassphrase, sharedComputer, linksEnd]) await step(work);
+  for (const work of [wrongLinks, wrongLaunches, readerBesideThePassphrase, sharedComputer, linksEnd, withoutAnEhr]) await step(work);
   assert.deepEqual(wrong, []);
   await net.down();
 });

@@ -41,7 +41,7 @@ const withholdingReasons = ['nothing_shared', 'waiting_history', 'not_given'];
 function mayBeIncomplete(truth: Truth, person: Person, hospital: Hospital, { verdict }: Entitlement) {
   const isUnusual = (record: MedicalRecord) => record.state !== 'stored' || record.erasure || verdict(record) !== 'must';
   const records = truth.recordsOf(person).filter((record) => record.hospital === hospital);
-  return truth.down !== undefined || !person.links.get(hospital)?.hasNumber || records.some(isUnusual);
+  return truth.down !== undefined || records.some(isUnusual);
 }
 
 function namesAsMissing(truth: Truth, chart: ChartSummary, hospital: Hospital) {
@@ -103,7 +103,9 @@ function checkFact(truth: Truth, chart: ChartSummary, fact: Fact, entitlement: E
   const isShown = isDocument
     ? has(chart, fact.name)
     : lines.length > 0 && (has(lines, newest.word) || fact.records.some(({ role }) => role === 'repeat'));
-  if (verdict(newest) === 'must' && !isShown && !isExcused(newest)) say('missing', newest, 'lacks');
+  const isPartial = chart.sources.hospitals.some(({ hospital, state }) => hospital === newest.hospital && state === 'partial');
+  const mayBeAbsent = isExcused(newest) || (newest.state === 'dropped' && isPartial);
+  if (verdict(newest) === 'must' && !isShown && !mayBeAbsent) say('missing', newest, 'lacks');
   const isReplaced = (record: MedicalRecord) => isVersion(record) && record !== newest;
   const isOutdated = storedOf(fact)
     .filter(isReplaced)
@@ -118,9 +120,10 @@ function checkSources(truth: Truth, person: Person, chart: ChartSummary, { isEme
   return chart.sources.hospitals.flatMap(({ hospital, state, reason }): Omit<Violation, 'reader'>[] => {
     const link = person.links.get(hospital as Hospital);
     if (!link || link.waitsForVisit || link.leftOn !== undefined) return [];
-    if (state === 'current' && link.care === 'missing')
+    // A hospital that is hidden from emergencies tells them nothing.
+    if (state === 'current' && link.care === 'missing' && !(isEmergency && link.isHidden))
       return [{ rule: 'called up to date', what: `calls ${hospital} up to date, although its care is missing` }];
-    const isStale = isEmergency && reason === 'removed' && link.care === 'settled' && !truth.down;
+    const isStale = isEmergency && reason === 'removed' && link.care === 'settled' && !link.wasAbsent && !truth.down;
     return isStale ? [{ rule: 'not done', what: `still warns of the care that ${hospital} has sent again` }] : [];
   });
 }

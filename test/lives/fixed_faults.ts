@@ -130,6 +130,8 @@ export const fixedFaults: Record<string, string> = {
     feed`,
 
   // Missing care
+  'A hospital is not up to date while the patient has no number there, nor until it has sent again what it dropped.': `join;
+    addHospital at=h2 how=app; feedWithoutNumber at=h2; register at=h2; sendAgain how=import`,
   'A hospital is not up to date until it has imported what it did in an emergency before the patient added it.': `join; firstCard;
     emergency by=staff-h4; feedWithoutNumber at=h4; addHospital at=h4 how=desk; sendAgain how=import`,
   'A hospital is not up to date until it has sent again what it did under a temporary number.':

@@ -37,8 +37,6 @@ const after =
 /** A reader who has once been allowed a word is shown it again without a right. Any other reader learns it. */
 const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': pattern });
 
-const stepsOf = ({ steps, person }: Sighting, ...events: string[]) =>
-  steps.filter(({ event, args }) => events.includes(event) && args.who === person?.role);
 const hasPostedWithdrawal = ({ fact }: MedicalRecord) =>
   fact.records.some(({ role, author }) => role === 'withdrawal' && author === 'post');
 
@@ -50,18 +48,6 @@ const sharesProduct = about(
 
 export const knownFaults: KnownFault[] = [
   // The hospitals' systems
-  {
-    id: 'link-without-number',
-    what: 'A hospital that the patient has added in the app drops their data, and is called up to date.',
-    patterns: {
-      missing: about(
-        ({ state, id, hospital }, sighting) =>
-          state === 'dropped' &&
-          stepsOf(sighting, 'addHospital').some((step) => step.id < id && step.args.at === hospital && step.args.how === 'app'),
-      ),
-    },
-    example: 'join; addHospital at=h2 how=app; feedWithoutNumber at=h2',
-  },
   {
     id: 'misfiled-prescription',
     what: "A prescription that is sent again for the right patient stays in the wrong patient's chart.",

@@ -22,10 +22,12 @@ export interface Link {
   waitsForVisit?: boolean;
   isHidden?: boolean;
   leftOn?: number;
+  /** The person has left and returned, which charts name for good. */
+  wasAbsent?: boolean;
   isDeathRecorded?: boolean;
   /**
-   * The hospital has treated the person in an emergency before they added it, or under a temporary number. Its care is `missing` until
-   * it has sent that again, and is then `settled`. After an unlock that has failed, the hospital cannot know: it is `doubtful`.
+   * The hospital has treated the person in an emergency before they added it, or under a temporary number, or lacks their number. Its care
+   * is `missing` until it has sent that again, and is then `settled`. Where the hospital cannot know, it is `doubtful`.
    */
   care?: 'missing' | 'doubtful' | 'settled';
 }

@@ -10,7 +10,7 @@ std::invoke_result_t<Attempt> with_retries(Tally& tally, const Attempt& attempt)
   auto done = attempt();
   const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(2);
   while (!done) {
-    if (std::chrono::steady_clock::now() > end) {
+    if (std::chrono::steady_clock::now() > end || done.error().has_cause(Reject::disk_full)) {
       return failure("the import stopped: {0}; run the same command again to resume"_t, {done.error()});
     }
     tally.tell("Waiting for the hospital's node"_t);
@@ -31,6 +31,7 @@ Result<std::vector<Identity>> NodeTarget::awaited_patients() {
   std::vector<Identity> patients;
   patients.reserve(rows.size());
   for (const roles::PatientWithMissingCare& one : rows) {
+    if (one.care.until == Time(0)) continue;  // The period lasts until the patient has a record number.
     patients.push_back(one.patient);
     newest_awaited_ = std::max(newest_awaited_, one.care.until);
   }
@@ -70,6 +71,7 @@ Result<std::vector<IntakeOutcome>> NodeTarget::take_all(const IntakeSource& sour
       if (outcomes[i].code == "patient_moved") outcomes[i].status = IntakeOutcome::Status::refused;  // that may take days
     }
     const auto open = std::ranges::find(outcomes, unanswered, &IntakeOutcome::status);
+    if (open != outcomes.end() && open->code == name(Reject::disk_full)) return failure(Failure::of(Reject::disk_full));
     if (open != outcomes.end()) return failure("{0}", {open->why});
     return {};
   }));

@@ -29,6 +29,7 @@ constexpr auto meanings = std::to_array<Meaning>({
     {"record_unknown", 404, "not-found"},
     {"request_unknown", 404, "not-found"},
     {"hospital_busy", 503, "transient"},
+    {"disk_full", 503, "no-store"},
     {"sup_behind", 503, "transient"},
     {"no_answer", 503, "transient"},
     {"not_written", 507, "no-store"},

@@ -11,6 +11,7 @@
 #include "host/fhir/bundle.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/labels.h"
+#include "host/fhir/narrative.h"
 #include "host/fhir/references.h"
 #include "host/fhir/resource.h"
 #include "host/fhir/validate.h"
@@ -83,7 +84,7 @@ class RecordBundle {
     // Where its source does not say itself what it is, it is the record.
     if (text_member(before, "source").empty()) made.meta = ",\"source\":" + json(origin_.base + "/Bundle/" + origin_.record).dump();
     made.meta += members_without(before, {"versionId", "lastUpdated"});
-    made.members = members_without(text, {"resourceType", "id", "meta"});
+    made.members = fhir::with_plain_narratives(members_without(text, {"resourceType", "id", "meta"}));
     return made;
   }
 

@@ -16,7 +16,7 @@ namespace caduceus {
 inline constexpr std::string_view caution_tag = "caduceus:caution";
 
 // A resource as it is served. What came in a record keeps its text, since FHIR's numbers have the precision that they
-// are written with; only its id, its meta and its references are put in anew.
+// are written with; only its id, meta, references and narratives are put in anew.
 struct ServedResource {
   std::string type;
   std::string id;

@@ -5,6 +5,7 @@
 #include "core/clinical/select/proposal.h"
 #include "core/clinical/text/charset.h"
 #include "host/fhir/json_edit.h"
+#include "host/fhir/narrative.h"
 #include "host/fhir/preconditions.h"
 #include "host/formats/any_file.h"
 #include "host/formats/common/labelled_file.h"
@@ -55,7 +56,7 @@ HttpResponse single_response(const FeedCall& call, const IntakeOutcome& one, std
   } else if (!call.request.wants_no_body) {
     const std::size_t slash = one.location.find('/');
     body = R"({"resourceType":")" + one.location.substr(0, slash) + R"(","id":")" + one.location.substr(slash + 1) + "\"" +
-           fhir::members_without(sent, {"resourceType", "id"}) + "}";
+           fhir::with_plain_narratives(fhir::members_without(sent, {"resourceType", "id"})) + "}";
   }
   HttpResponse response = terms.status >= 400 ? fhir_response(terms) : fhir_response(terms.status, std::move(body));
   if (!one.location.empty()) response.headers.emplace_back("Location", call.request.base + "/" + one.location);

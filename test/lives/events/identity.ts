@@ -163,7 +163,7 @@ export const identityEvents: Events = {
                   hasNumber: how === 'desk',
                   name: person.name,
                   addedAt: family.step,
-                  care: careBeforeLink(family, person, at),
+                  care: how === 'app' ? 'missing' : careBeforeLink(family, person, at),
                 });
                 await completeIndex(family, person);
               },
@@ -187,9 +187,9 @@ export const identityEvents: Events = {
             await family.operator(at).do('hospital unbind-number', { patient, number: `${number}9` });
             await family.operator(at).do('hospital bind-number', { patient, number });
             link.hasNumber = true;
-            // A hospital keeps nothing about a person whom it does not know, so only the care of an emergency is still owed.
-            const hasTreated = family.truth.emergencies.some((one) => one.person === person && one.doctor.hospital === at);
-            for (const record of family.truth.recordsOf(person)) if (record.hospital === at && !hasTreated) record.isOwed = false;
+            // The hospital cannot tell whose messages it has dropped, so another life's can keep this person on its list.
+            const isDropped = family.truth.recordsOf(person).some(({ hospital, state }) => hospital === at && state === 'dropped');
+            link.care = isDropped ? 'missing' : 'doubtful';
           }),
         ),
   },
@@ -314,6 +314,7 @@ export const identityEvents: Events = {
         .map(([at, link]) =>
           choice({ at }, async () => {
             await family.app(person).do('patient leave', { hospital: at, undo: true });
+            link.wasAbsent ||= family.truth.hasLeft(person, at);
             link.leftOn = undefined;
           }),
         ),
