@@ -7,10 +7,6 @@ import { until } from '../../tools/devnet/patience.mjs';
 import { forTest, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
 import { HospitalWithEhr } from './ehr/hospital.mjs';
-<<<<<<< HEAD
-import { linksEnd, readerBesideThePassphrase, sharedComputer, wrongLaunches, wrongLinks, wrongSettings } from './ehr/refusals.mjs';
-import { readAfterWrite, searchByNumber } from './ehr/searches.mjs';
-=======
 import {
   linksEnd,
   readerBesideThePassphrase,
@@ -20,8 +16,7 @@ import {
   wrongLinks,
   wrongSettings,
 } from './ehr/refusals.mjs';
-import { searchByNumber } from './ehr/searches.mjs';
->>>>>>> w118-refusals
+import { readAfterWrite, searchByNumber } from './ehr/searches.mjs';
 import { Person } from './pages/person.mjs';
 
 const net = new HospitalWithEhr(forTest('ehr-launch'));

@@ -29,7 +29,7 @@ HostResponse Post::deposit(std::uint64_t number, const roles::OutgoingLetter& le
 bool Post::notes_outage(const Identity& host, const HostResponse& response) {
   const bool is_behind = is_mail_refused_as(response, Reject::sup_behind);
   if (is_behind) owner_.hospitals.silent().add(host, wall_clock());  // It holds every request for seconds before it says so.
-  return !response || is_behind || is_mail_refused_as(response, Reject::hospital_busy) || is_mail_refused_as(response, Reject::disk_full);
+  return !response || is_behind || is_mail_refused_as(response, Reject::hospital_busy);
 }
 
 Result<void> Post::copy_to_fallbacks(const Identity& host) {

@@ -296,7 +296,9 @@ TEST_F(record_server, takes_in_nothing_more_when_the_disk_is_nearly_full) {
   get<roles::Uploaded>(doctor().identity(), upload);
   checkpoint_ = "/proc/checkpoint";  // where nothing is ever free
   restart();
-  EXPECT_EQ(refusal(doctor().identity(), upload), name_of(Reject::disk_full));
+  const auto refused = std::get<Refusal>(ask(doctor().identity(), upload));
+  EXPECT_EQ(refused.reason.value, name_of(Reject::hospital_busy));
+  EXPECT_TRUE(Failure::of(refused).has_cause(Reject::disk_full));
   get<roles::MailList>(doctor().identity(), roles::Collect{});
 }
 

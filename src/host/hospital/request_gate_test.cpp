@@ -110,7 +110,6 @@ class RequestGateTest : public journal_test::JournalledWorld {
                                                      {name_of(Reject::name_replaced), "R"},
                                                      {name_of(Reject::patient_on_paper), "P"},
                                                      {name_of(Reject::sup_behind), "W"},
-                                                     {name_of(Reject::disk_full), "S"},
                                                      {name_of(Reject::hospital_busy), "B"}};
     const auto found = letters.find(reason(response));
     return found != letters.end() ? found->second : "c";

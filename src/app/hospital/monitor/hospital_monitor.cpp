@@ -129,8 +129,8 @@ void add_record_metrics(MetricsText& out, const RecordServer::Figures& figures) 
   out.add("caduceus_recovery_backup_limit_bytes", "The setting recovery-backups-gib.", figures.backup_limit);
   out.add("caduceus_record_connections", "Authenticated connections and wallet sessions at the records port.", figures.callers);
   const auto requests = [&](std::string_view outcome, std::uint64_t count) {
-    out.add("caduceus_record_requests_total", "Answers of the records service; unavailable is hospital_busy, disk_full or sup_behind.",
-            count, metric_label("outcome", outcome));
+    out.add("caduceus_record_requests_total", "Answers of the records service; unavailable is hospital_busy or sup_behind.", count,
+            metric_label("outcome", outcome));
   };
   requests("ok", figures.answers.served);
   requests("refused", figures.answers.refused);

@@ -238,7 +238,7 @@ constexpr unsigned any_user = any_doctor | any_patient | former_representative; 
 constexpr unsigned anybody = any_hospital | any_doctor | any_patient | miner;  // Any hospital, doctor, patient or miner.
 }  // namespace sender
 
-// What a request waits for. If that does not come, it is refused with sup_behind, disk_full or hospital_busy, and may be sent again.
+// What a request waits for. If that does not come, it is refused with sup_behind or hospital_busy, and may be sent again.
 namespace wait_for {
 constexpr unsigned nothing = 0;
 constexpr unsigned restore = 1U << 0U;  // A restored node has repeated all revocations. Doctors and patients always wait for that.

@@ -158,8 +158,7 @@ std::size_t RecordContext::received(const Identity& caller, std::size_t bytes) {
 void RecordContext::answer(const RecordCall& call, roles::RecordResponse response) {
   if (const auto* const refusal = std::get_if<Refusal>(&response)) {
     const std::string& reason = refusal->reason.value;
-    const bool passes = reason == name(Reject::hospital_busy) || reason == name(Reject::disk_full) || reason == name(Reject::sup_behind);
-    ++(passes ? answer_counts_.unavailable : answer_counts_.refused);
+    ++(reason == name(Reject::hospital_busy) || reason == name(Reject::sup_behind) ? answer_counts_.unavailable : answer_counts_.refused);
   } else {
     ++answer_counts_.served;
   }

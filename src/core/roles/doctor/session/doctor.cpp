@@ -20,8 +20,7 @@ std::uint64_t send_letter(WriteSet& step, const DoctorSelf& self, const Party& t
 std::vector<std::pair<std::uint64_t, OutgoingLetter>> doctor_letters(const WriteSet& step) { return agent_outbox.all_waiting(step); }
 
 bool is_passing(const Refusal& refusal) {
-  const std::string& reason = refusal.reason.value;
-  return reason == name(Reject::hospital_busy) || reason == name(Reject::disk_full) || reason == name(Reject::sup_behind);
+  return refusal.reason.value == name(Reject::hospital_busy) || refusal.reason.value == name(Reject::sup_behind);
 }
 
 }  // namespace caduceus::roles
