@@ -63,13 +63,14 @@ caduceus_library(formats
           formats/hl7v2/hl7v2_quotes.cpp formats/hl7v2/hl7v2_quotes.h formats/hl7v2/hl7v2_timing.cpp formats/hl7v2/hl7v2_timing.h
           formats/payloads.cpp formats/payloads.h formats/common/record_bundle.cpp formats/common/record_bundle.h formats/unwrapping.cpp
           formats/common/zip_archive.cpp formats/cda/cda_medicine_row.cpp formats/cda/cda_medicine_row.h
+          formats/common/strict_reading.cpp formats/common/strict_reading.h
   USES fhir
   PRIVATE_USES crypto pugixml::pugixml ZLIB::ZLIB ${LIBZIP})
 
 caduceus_test(formats
   SOURCES formats/any_file_test.cpp formats/cda_test.cpp formats/current_reading_test.cpp formats/interop_test.cpp
           formats/unwrapping_test.cpp formats/common/zip_writer_test.cpp formats/hl7v2/hl7v2_quotes_test.cpp
-          formats/common/text_decoding_test.cpp formats/sender_habits_test.cpp
+          formats/common/text_decoding_test.cpp formats/sender_habits_test.cpp formats/common/strict_reading_test.cpp
   USES formats)
 
 find_package(PNG 1.6 REQUIRED)

@@ -285,6 +285,30 @@ async function wrappers() {
   assert.doesNotMatch(await B.chart(), /Iron|Zinc|Sodium/);
 }
 
+async function damagedInput() {
+  const entry = ['Cobalt', 'Selenium'].map((text) => create(B.result(text)));
+  const bundle = (more) => JSON.stringify({ resourceType: 'Bundle', type: 'transaction', entry, ...more });
+  const file = { resourceType: 'Binary', securityContext: B.subject, data: btoa('%PDF-1.5') };
+  const proposal = { resourceType: 'Consent', status: 'proposed', patient: B.subject, organization: [{ display: 'h1' }] };
+  const exporter = { token: await agent.token('an exporter', 'write,ask') };
+  for (const [path, body, cause] of [
+    ['', bundle().replace(/\]\}$/, ',]}'), /line 1/],
+    ['', bundle().replace('"Observation"}', '"Observation",}'), /line 1/],
+    ['', bundle({ entry: entry[0] }), /Bundle.entry: .* is of a type/],
+    ['', bundle({ entry: Array(50_001).fill({}) }), /fhir_resources/],
+    ['', bundle().replace('"entry"', '"entries"'), /no 'entries'/],
+    ['', bundle().replace('"entry"', '"entry":[],"entry"'), /two members 'entry'/],
+    ['', bundle().replace('"resource"', '"resourse"'), /no 'resourse'/],
+    ['', bundle({ entry: [entry[0], { request: entry[1].request }] }), /'resource' is missing/],
+    ['Binary', { ...file, meta: { securty: [{ code: 'R' }] } }, /no 'securty'/],
+    ['Consent', JSON.stringify(proposal).replace('"patient"', '"patient":{},"patient"'), /two members 'patient'/],
+  ])
+    assert.match((await post(400, path, body, exporter)).text, cause);
+  const undated = { ...proposal, provision: { period: { end: 'next week' } } };
+  assert.match((await post(422, 'Consent', undated, exporter)).text, /period\.end/);
+  assert.doesNotMatch(await B.chart(), /Cobalt|Selenium/);
+}
+
 async function savedVariants() {
   const text = JSON.stringify(JSON.parse(B.text('link-b')), null, 2);
   const wide = () => Buffer.from(`\ufeff${text}`, 'utf16le');
@@ -381,7 +405,7 @@ await runAndReset(net, async () => {
     C = await Patient.meet('pat-c', '王丽华');
     await B.post('link-b');
     await C.post('link-c');
-    for (const [name, test] of Object.entries({ ...table, searches, conditions, wrappers, savedVariants, staffPortal })) {
+    for (const [name, test] of Object.entries({ ...table, searches, conditions, wrappers, damagedInput, savedVariants, staffPortal })) {
       try {
         await test();
         console.log(`ok      ${name}`);

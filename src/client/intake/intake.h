@@ -107,7 +107,7 @@ class Intake {
 };
 
 // Returns the entries of any FHIR JSON text: a resource, NDJSON, or a bundle with its `request`s. A document bundle is
-// one entry. Entries inherit their bundle's security labels. Failure: the text is not that.
+// one entry. Entries inherit their bundle's security labels. Failure: as formats::read_strictly().
 [[nodiscard]] Result<std::vector<IntakeEntry>> intake_entries(std::string_view json);
 
 }  // namespace caduceus

@@ -12,6 +12,7 @@
 #include "host/files/data_file_io.h"
 #include "host/formats/cda.h"
 #include "host/formats/common/json_syntax.h"
+#include "host/formats/common/strict_reading.h"
 #include "host/formats/dicom.h"
 #include "host/formats/dicom_study.h"
 #include "host/formats/hl7v2.h"
@@ -21,6 +22,8 @@ namespace caduceus::formats {
 namespace {
 
 constexpr std::size_t sniffed_size = std::size_t{64} << 10U, typed_size = 4096;
+// The code of the first refusal in a file that read_strictly() refuses.
+constexpr const char* damaged_file_code = "incomplete";
 
 Reading single_record(Format format, fhir::Emr record) {
   Reading reading{format};
@@ -47,7 +50,8 @@ Format sniffed_format(std::string_view beginning, const std::string& media_type,
   return media_type == "application/json" || (is_meant && has_ascii_word(beginning, "resourceType")) ? Format::fhir : Format::other;
 }
 
-// Nothing: there is no FHIR in it.
+// Nothing: there is no FHIR in it. What can be read of a damaged file is returned, because attachments and stored files cannot
+// be sent again.
 Result<std::optional<Reading>> fhir_reading(std::string_view input, const ReadOptions& options, const Decoding& decoding) {
   TRY(const std::string text, without_utf16(input, decoding));
   const std::string_view bytes = text;
@@ -58,8 +62,14 @@ Result<std::optional<Reading>> fhir_reading(std::string_view input, const ReadOp
   const bool is_json = fhir::media_type_of(as_bytes(bytes.substr(0, typed_size)), {}) == "application/json";
   const bool is_sound = is_json && imported && *imported && std::ranges::none_of((*imported)->refused, is_unparsed);
   if (!is_sound && has_ascii_word(bytes, "resourceType")) TRY_VOID(check_fhir_syntax(bytes));
+  if (imported && !*imported) return std::nullopt;
+  const auto whole = read_strictly(bytes);
+  if (!imported && !whole && whole.error().reason.empty()) return failure(whole.error());
   TRY(auto bundle, std::move(imported));
-  if (!bundle) return std::nullopt;
+  if (!whole) {
+    ++bundle->resources;
+    bundle->refused.insert(bundle->refused.begin(), {0, "Bundle", {{{damaged_file_code, whole.error(), {}}}}});
+  }
   return Reading{Format::fhir, *std::move(bundle)};
 }
 
@@ -220,6 +230,10 @@ Result<Reading> read_any(const std::variant<FileGroup, NamedBytes>& input, const
   Expansion expansion({options.charset});
   const auto read = [&](const auto& one) { return input_reading(one, options, expansion); };
   TRY(Reading reading, std::visit(read, input));
+  if (reading.format == Format::fhir && !reading.imported.refused.empty()) {
+    const fhir::Issue& first = reading.imported.refused.front().outcome.issues.front();
+    if (first.code == damaged_file_code) return failure(first.diagnostics);
+  }
   for (fhir::Emr& record : reading.imported.records) {
     const auto kept = keep_charset(record, expansion.decoding);
     if (!kept) return reading.format == Format::zip ? failure("in {0}: {1}"_t, {record.title, kept.error()}) : tl::unexpected(kept.error());

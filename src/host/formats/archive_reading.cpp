@@ -16,17 +16,17 @@ namespace {
 
 constexpr std::size_t short_beginning = 8U << 10U, long_beginning = 64U << 10U;
 
-// Returns the confidentiality codes in the metadata of IHE XDM, as a wrapper's labels.
-Json media_labels(const std::string& metadata) {
+// Returns the confidentiality codes in the metadata of IHE XDM, as a wrapper's labels. Nothing: the XML is broken, so codes may be lost.
+std::optional<Json> media_labels(const std::string& metadata, bool is_stored) {
   pugi::xml_document xml;
-  xml.load_buffer(metadata.data(), metadata.size());
+  if (!xml.load_buffer(metadata.data(), metadata.size()) && !is_stored) return std::nullopt;
   Json labels;
   xml.find_node([&](pugi::xml_node one) {
     if (std::string_view(one.attribute("classificationScheme").value()) == "urn:uuid:f4f85eac-e6cb-4883-b524-f2705394840f")
       labels["meta"]["security"].push_back(Json{{"code", shown_text(one.attribute("nodeRepresentation").value(), 64)}});
     return false;
   });
-  return labels;
+  return std::make_optional(std::move(labels));
 }
 
 class ArchiveReader {
@@ -106,9 +106,13 @@ class ArchiveReader {
     constexpr std::size_t longest_metadata = 16U << 20U;
     const std::string& name = file.member.name;
     const std::optional<std::string> bytes = archive_.read(file.member, file.member.size);
-    if (!bytes) return failure("its file {0} is damaged or encrypted: unpack the archive, or make it again"_t, {name});
-    if (clinical::lower_case(name) == "metadata.xml")
-      labels_ = fhir::with_labels_of(media_labels(bytes->substr(0, longest_metadata)).dump(), labels_);
+    const auto damaged = [&] { return failure("its file {0} is damaged or encrypted: unpack the archive, or make it again"_t, {name}); };
+    if (!bytes) return damaged();
+    if (clinical::lower_case(name) == "metadata.xml") {
+      const auto stated = media_labels(bytes->substr(0, longest_metadata), expansion_.decoding.is_stored);
+      if (!stated) return damaged();
+      labels_ = fhir::with_labels_of(stated->dump(), labels_);
+    }
     // Exports have a file for each resource or type, and these refer to each other.
     const bool is_loose = file.format == Format::fhir && bytes->starts_with('{') &&
                           (name.ends_with(".ndjson") || !clinical::is_among(fhir::type_of(*bytes), {"", "Bundle"}));

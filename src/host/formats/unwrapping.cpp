@@ -169,10 +169,14 @@ class Unwrapper {
   }
 
   Result<void> open(const Wrapper& wrapper, const std::string& base64, const std::string& media_type) {
-    const Bytes bytes = from_base64(base64).value_or(Bytes());
+    const auto bytes = from_base64(base64);
+    if (!bytes) {
+      leave_unread(wrapper, wrapper.title, base64);
+      return {};
+    }
     const std::size_t before = entries_.size();
     const std::string outer = std::exchange(expansion_.decoding.charset, clinical::charset_parameter(media_type));
-    Result<void> read = read_file(wrapper, as_text(bytes), clinical::is_text_type(media_type));
+    Result<void> read = read_file(wrapper, as_text(*bytes), clinical::is_text_type(media_type));
     expansion_.decoding.charset = outer;
     if (!read && arrival_ == Arrival::now && expansion_.refuses(read.error())) return read;
     if (read) return {};

@@ -15,6 +15,7 @@
 #include "host/files/data_file_io.h"
 #include "host/formats/common/json_syntax.h"
 #include "host/formats/common/labelled_file.h"
+#include "host/formats/common/strict_reading.h"
 #include "host/formats/common/text_decoding.h"
 #include "host/net/certificate.h"
 #include "servers/fhir_service/fhir_answer.h"
@@ -56,6 +57,10 @@ class FhirWriter {
     return broken;
   }
 
+  [[nodiscard]] tl::unexpected<FhirRefusal> malformed(const Failure& why) const {
+    return tl::unexpected(FhirRefusal{400, "structure", in_words(request_.language, why), why.reason, {}});
+  }
+
   FhirResult<HttpResponse> post_json(std::string_view text) {
     const std::string type = request_.path.empty() ? "Bundle" : request_.path.front();
     const std::string posted = text_member(text, "resourceType");
@@ -67,6 +72,8 @@ class FhirWriter {
                     {std::to_string(fhir::most_resource_values)});
     if (posted == "Consent" && text_member(text, "status") == "proposed") {
       TRY_VOID(may(TokenRight::ask));
+      if (const auto examined = fhir::examine_resource(text); !examined.is_readable())
+        return malformed(examined.issues.front().diagnostics);
       return ask_by_fhir(session_, request_, text);
     }
     return posted == "Binary" ? post_binary(text) : post_resource(text);
@@ -104,6 +111,7 @@ class FhirWriter {
 
   // Takes a file that came as base64 in a resource.
   FhirResult<HttpResponse> post_binary(std::string_view text) {
+    if (const auto whole = formats::check_binary(text); !whole) return malformed(whole.error());
     const auto tree = parse_json(text);
     const auto bytes = from_base64(fhir::text_at(tree, "/data"));
     if (!bytes) return refuse(400, "value", "{0} cannot be \"{1}\""_t, {"data", ""});
@@ -133,7 +141,9 @@ class FhirWriter {
   }
 
   FhirResult<HttpResponse> post_bundle(std::string_view text) {
-    const std::vector<BundleEntry> entries = entries_in(text);
+    const auto read = formats::read_strictly(text);
+    if (!read) return malformed(read.error());
+    const std::vector<BundleEntry> entries = bundle_entries(read->front().entries);
     const bool is_transaction = text_member(text, "type") == "transaction";
     bool writes = false;
     for (const BundleEntry& one : entries) {
@@ -141,6 +151,8 @@ class FhirWriter {
         return refuse(405, "not-supported",
                       "{0} is not supported: a signed record cannot be changed. The doctor corrects or withdraws it in the web app"_t,
                       {one.method});
+      if (is_transaction && one.writes() && one.resource.empty())
+        return refuse(400, "required", "{0}: '{1}' is missing"_t, {"Bundle.entry[" + std::to_string(one.position) + "]", "resource"});
       writes = writes || (one.writes() && !one.resource.empty());
     }
     std::vector<PostedResource> written(entries.size());
@@ -297,8 +309,13 @@ FhirResult<Proposal> read_proposal(const DoctorSession& session, const FhirChart
     read.purpose = code == "TREAT" ? "treatment" : !display.empty() ? one_line(display) : one_line(code);
   });
   read.words = text_in_narrative(fhir::text_at(consent, "/text/div"));
-  const auto until = fhir::seconds_of(fhir::text_at(consent, "/provision/period/end"));
+  const std::string stated_end = fhir::text_at(consent, "/provision/period/end");
+  const auto until = fhir::seconds_of(stated_end);
   const std::uint64_t now = session.now().value(), end = until && *until > 0 ? static_cast<std::uint64_t>(*until) * 1000 : 0;
+  // A day without a time lasts until it is over.
+  if (!stated_end.empty() && end + (24 * an_hour) <= now)
+    return tl::unexpected(
+        FhirRefusal{422, "value", say(language, "{0} cannot be \"{1}\""_t, {"provision.period.end", shown_text(stated_end, 40)}), {}, {}});
   if (end > now) read.hours = std::min<std::uint64_t>((end - now + an_hour - 1) / an_hour, 87'600);
   fhir::for_each_at(consent, "extension", [&](const json& one) {
     const auto uses = one.is_object() ? one.value("valuePositiveInt", json()) : json();

@@ -28,9 +28,15 @@ bool names_patient(std::string_view reference) {
   return reference.starts_with("Patient/") || reference.starts_with("Patient?") || reference.find("/Patient/") != std::string_view::npos;
 }
 
+// A record that is no bundle has none.
+std::vector<BundleEntry> stored_entries(std::string_view record) {
+  if (text_member(record, "resourceType") != "Bundle") return {};
+  return bundle_entries(fhir::elements_of(member_json(record, "entry"), SIZE_MAX).value_or(std::vector<std::string_view>()));
+}
+
 class RecordBundle {
  public:
-  RecordBundle(std::string_view bundle, const RecordOrigin& origin) : origin_(origin), entries_(entries_in(bundle)) {
+  RecordBundle(std::string_view bundle, const RecordOrigin& origin) : origin_(origin), entries_(stored_entries(bundle)) {
     std::erase_if(entries_, [](const BundleEntry& one) { return one.type.empty(); });
     for (const BundleEntry& entry : entries_) {
       fhir::Accepted named{{}, entry.full_url, ids_.size()};
@@ -130,11 +136,9 @@ std::string origin_of(std::string_view full_url, std::string_view text) { return
 
 bool BundleEntry::is_too_large() const { return fhir::count_values(resource) > fhir::most_resource_values; }
 
-std::vector<BundleEntry> entries_in(std::string_view bundle) {
-  if (text_member(bundle, "resourceType") != "Bundle") return {};
-  const auto texts = fhir::elements_of(member_json(bundle, "entry"), fhir::most_entries);
+std::vector<BundleEntry> bundle_entries(const std::vector<std::string_view>& texts) {
   std::vector<BundleEntry> all;
-  for (const std::string_view text : texts ? *texts : std::vector<std::string_view>()) {
+  for (const std::string_view text : texts) {
     BundleEntry& entry = all.emplace_back();
     entry.position = all.size() - 1;
     entry.full_url = text_member(text, "fullUrl");

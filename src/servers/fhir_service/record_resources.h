@@ -63,8 +63,8 @@ struct BundleEntry {
   [[nodiscard]] bool is_too_large() const;
 };
 
-// A text that is no bundle has no entries. REQUIRES: the bundle outlives them.
-[[nodiscard]] std::vector<BundleEntry> entries_in(std::string_view bundle);
+// Reads the texts of a bundle's entries. REQUIRES: the bundle outlives them.
+[[nodiscard]] std::vector<BundleEntry> bundle_entries(const std::vector<std::string_view>& texts);
 
 // Where a record's resources belong.
 struct RecordOrigin {

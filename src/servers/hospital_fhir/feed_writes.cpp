@@ -8,6 +8,7 @@
 #include "host/fhir/preconditions.h"
 #include "host/formats/any_file.h"
 #include "host/formats/common/labelled_file.h"
+#include "host/formats/common/strict_reading.h"
 #include "host/formats/common/text_decoding.h"
 #include "host/formats/payloads.h"
 #include "servers/hospital_fhir/feed_call.h"
@@ -211,6 +212,7 @@ FhirResult<HttpResponse> write_documents(const FeedCall& call, Result<formats::R
 }
 
 FhirResult<HttpResponse> write_binary_resource(const FeedCall& call) {
+  if (const auto whole = formats::check_binary(call.json); !whole) return call.refuse(400, "structure", whole.error());
   const auto bytes = from_base64(fhir::text_member(call.json, "data"));
   if (!bytes) return call.refuse(400, "value", Failure("Binary.data is not base64"_t));
   const std::string whose = fhir::text_member(fhir::member_json(call.json, "securityContext"), "reference");

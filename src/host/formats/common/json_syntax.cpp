@@ -29,7 +29,8 @@ std::optional<std::size_t> syntax_error_in(std::string_view text) {
 Result<void> check_fhir_syntax(std::string_view bytes) {
   TRY(const std::string decoded, decoded_json(bytes));
   const std::string_view text = decoded;
-  const bool is_one_a_line = !syntax_error_in(text.substr(0, text.find_first_of("\r\n", text.find_first_not_of(" \t\r\n"))));
+  const std::string_view first = text.substr(0, text.find_first_of("\r\n", text.find_first_not_of(" \t\r\n")));
+  const bool is_one_a_line = first.size() == text.size() || !syntax_error_in(first);
   for (std::size_t at = 0; at < text.size();) {
     const std::string_view value = is_one_a_line ? text.substr(at, text.find_first_of("\r\n", at) - at) : text;
     if (const auto offset = syntax_error_in(value))

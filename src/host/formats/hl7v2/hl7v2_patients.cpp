@@ -81,13 +81,27 @@ void translate_orders(Translation& to, Segments rest) {
   }
 }
 
+// Says whether any version up to 2.9 has this segment, or leaves its name to local use. Any other may be a misspelt clinical one.
+bool is_defined_segment(std::string_view name) {
+  constexpr std::string_view defined =
+      "ABS ACC ADD ADJ AFF AIG AIL AIP AIS AL1 APR ARQ ARV AUT BHS BLC BLG BPO BPX BTS BTX BUI CDM CDO CER CM0 CM1 CM2 CNS CON CSP CSR "
+      "CSS CTD CTI CTR DB1 DEV DG1 DMI DON DPS DRG DSC DSP DST ECD ECR EDU EQL EQP EQU ERQ ERR EVN FAC FHS FT1 FTS GOL GP1 GP2 GSC GSP "
+      "GSR GT1 IAM IAR IIM ILT IN1 IN2 IN3 INV IPC IPR ISD ITM IVC IVT LAN LCC LCH LDP LOC LRL MCP MFA MFE MFI MRG MSA MSH NCK NDS NK1 "
+      "NPU NSC NST NTE OBR OBX ODS ODT OH1 OH2 OH3 OH4 OM1 OM2 OM3 OM4 OM5 OM6 OM7 OMC ORC ORG ORO OVR PAC PCE PCR PD1 PDA PDC PEO PES "
+      "PID PKG PM1 PMT PR1 PRA PRB PRC PRD PRT PSG PSH PSL PSS PTH PV1 PV2 PYE QAK QID QPD QRD QRF QRI RCP RDF RDT REL RF1 RFI RGS RMI "
+      "ROL RQ1 RQD RX1 RXA RXC RXD RXE RXG RXO RXR RXV SAC SCD SCH SCP SDD SFT SGH SGT SHP SID SLT SPM SPR STF STZ TCC TCD TQ1 TQ2 TXA "
+      "UAC UB1 UB2 URD URS VAR VND VTQ";
+  return name.starts_with('Z') || defined.find(name) != std::string_view::npos;
+}
+
 // Keeps what no resource has: notes on other segments, and clinical segments without a translation.
 void keep_remainder(Translation& to, Segments from) {
   const Segment& segment = from.front();
   const std::string_view name = segment.name();
   if (clinical::is_among(name, {"ZAL", "ZAM"}) || (name.starts_with('Z') && clinical::mentions_allergy(segment.text)))
     to.leave_unread(Unread::Topic::allergies, segment);
-  if (clinical::is_among(name, {"ODS", "GOL", "PTH", "PEO", "PCR", "BPO", "BPX", "BTX"})) to.leave_unread(Unread::Topic::other, segment);
+  if (clinical::is_among(name, {"ODS", "GOL", "PTH", "PEO", "PCR", "BPO", "BPX", "BTX"}) || !is_defined_segment(name))
+    to.leave_unread(Unread::Topic::other, segment);
   if (is_annex(segment)) return;
   if (std::string notes = to.take_notes(from); !notes.empty()) to.derived.narrative.push_back({title_by_type(to), std::move(notes)});
 }
