@@ -113,6 +113,23 @@ async function documentsAreImportedAndTheRestIsExplained() {
   assert.deepEqual(['Draft letter', 'Final letter', 'CT HEAD'].map(statuses), [['corrected'], ['current'], ['current']]);
 }
 
+async function eachOrderGetsTheMedicineOfItsOwnBundle() {
+  const fullUrl = 'http://pharmacy.example/fhir/Medication/1';
+  const exportOf = (person, text) => {
+    const order = { status: 'active', intent: 'order', medicationReference: { reference: fullUrl } };
+    const entry = [
+      { resource: patientOf(person) },
+      { fullUrl, resource: { resourceType: 'Medication', id: '1', code: { text } } },
+      { resource: about(person, 'MedicationRequest', text, order) },
+    ];
+    return JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry });
+  };
+  const folder = writeFiles(net.path('orders'), { '1.json': exportOf(nora, 'Digoxin'), '2.json': exportOf(jose, 'Lithium') });
+  assert.deepEqual(skipped(await h1('import', folder)), {});
+  assert.deepEqual(new Set((await chartOf(nora)).match(/Digoxin|Lithium/g)), new Set(['Digoxin']));
+  assert.deepEqual(new Set((await chartOf(jose)).match(/Digoxin|Lithium/g)), new Set(['Lithium']));
+}
+
 // Each bundle is a batch, and all of them bring the same new Practitioner.
 async function batchesOfTwoPatientsShareAResourceAndSendOneMessageEach() {
   const files = {};
@@ -243,6 +260,7 @@ await runAndReset(net, async () => {
     anOlderExportLeavesLiveDataAlone,
     documentsAreImportedAndTheRestIsExplained,
     batchesOfTwoPatientsShareAResourceAndSendOneMessageEach,
+    eachOrderGetsTheMedicineOfItsOwnBundle,
     killsLoseAndDoubleNothing,
   ]) {
     await step();

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "client/import/resource_outline.h"
+#include "test/documents/damaged_bundles.h"
 #include "test/temporary_folder.h"
 
 namespace caduceus::importing {
@@ -221,6 +222,29 @@ TEST_F(folder_import, resolves_references_within_each_bundle_first) {
   ASSERT_TRUE(run());
   EXPECT_EQ(target.calls, (std::vector{Ids{"p", "first", "lab"}, Ids{"p", "third"}}));
   EXPECT_EQ(tally.totals.patients, 2U);
+}
+
+TEST_F(folder_import, skips_a_damaged_bundle_whole_and_says_why) {
+  const auto on_one_line = [](const std::string& text) { return text.substr(0, text.size() - 1); };
+  for (const auto& [text, cause] : samples::damaged_bundles(on_one_line(patient("a", "m1")), on_one_line(result("1", "a")))) {
+    put("export.json", text);
+    ASSERT_TRUE(run());
+    EXPECT_TRUE(target.calls.empty()) << cause;
+    ASSERT_EQ(skipped(), (Counts{{"unreadable", 1}})) << cause;
+    EXPECT_NE(tally.totals.skipped.at("unreadable").examples.at(0).why.find(cause), std::string::npos) << cause;
+  }
+}
+
+TEST_F(folder_import, shows_intake_each_different_medicine_of_a_name) {
+  const auto medicine = [](const std::string& text) { return resource("Medication", "m", R"(,"code":{"text":")" + text + "\"}"); };
+  const std::string order =
+      resource("MedicationRequest", "o", refers("subject", "Patient/a") + refers("medicationReference", "Medication/m"));
+  put("all.ndjson", patient("a", "m1") + order + medicine("Digoxin") + medicine("Digoxin"));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.calls, (std::vector{Ids{"a", "o", "m"}}));
+  put("other.ndjson", medicine("Lithium"));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.calls, (std::vector{Ids{"a", "o", "m", "m"}}));
 }
 
 TEST_F(folder_import, splits_a_long_history_between_encounters) {

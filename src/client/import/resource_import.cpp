@@ -176,7 +176,10 @@ Result<void> ResourceImport::share(const Located& one, const Outline& outline) {
   std::ranges::move(outline.conditional_names(), std::back_inserter(names));
   const std::uint64_t serial = next_serial_++;
   for (const std::string& name : names) {
-    TRY_VOID(keep(run_.index, key_of({shared_kind, one.scope, name}), serial, one));
+    const std::string key = key_of({shared_kind, one.scope, name});
+    // A name keeps one copy of each different medicine.
+    TRY(const bool is_new, fhir::is_medicine_type(type) ? run_.index.mark(key + fhir::meaning_of(one.entry.resource)) : true);
+    if (is_new) TRY_VOID(keep(run_.index, key, serial, one));
   }
   return {};
 }
@@ -196,7 +199,7 @@ Result<void> ResourceImport::enqueue(const Located& one, const Outline& outline,
 }
 
 Result<ResourceImport::Items> ResourceImport::resolve(std::string_view kind, const Scope& scope, const std::string& reference) const {
-  const std::size_t most = kind == shared_kind ? 1 : SIZE_MAX;
+  const std::size_t most = kind == shared_kind ? 2 : SIZE_MAX;
   TRY(Items items, run_.index.find(key_of({kind, scope, reference}), most));
   if (const std::string name = relative_name(reference); items.empty() && name != reference) {
     TRY(items, run_.index.find(key_of({kind, scope, name}), most));
@@ -293,10 +296,13 @@ Result<void> ResourceImport::extend(Part& part, const Scope& scope, Located one)
     for (const std::string& reference : references_in(part.resources[i].entry.resource)) {
       if (!part.references.insert(reference).second) continue;
       TRY(const Items found, resolve(shared_kind, scope, reference));
-      if (found.empty()) continue;
-      TRY(Located shared, load(run_.index, found.back()));
-      shared.serial = found.back().rank;
-      part.resources.push_back(std::move(shared));
+      // The last copy counts, but Intake has to see that a name has several medicines.
+      for (const Spool::Item& item : found) {
+        TRY(Located shared, load(run_.index, item));
+        shared.serial = item.rank;
+        if (item == found.back() || fhir::is_medicine_type(fhir::type_of(shared.entry.resource)))
+          part.resources.push_back(std::move(shared));
+      }
     }
   }
   return {};

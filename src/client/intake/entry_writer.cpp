@@ -5,6 +5,7 @@
 #include "client/intake/entry_subjects.h"
 #include "client/intake/patient_merges.h"
 #include "client/intake/versions.h"
+#include "core/clinical/merge/chart.h"
 #include "core/clinical/select/proposal.h"
 #include "core/crypto/primitives/hash.h"
 #include "host/fhir/json_edit.h"
@@ -32,8 +33,21 @@ void prefetch_named(const SentEntries& entries, Filing& filing) {
 
 IntakeOutcome nothing_withdrawn(Language language) {
   const Failure why(
-      "it is marked as entered in error, but no earlier version was recognised, so nothing was withdrawn: to withdraw one, DELETE the location that it was given"_t);
-  return explained(Status::written, "nothing_withdrawn", why, language);
+      "it withdraws or ends a resource, but no single earlier version was recognised, so nothing was changed: send a PUT or a DELETE to the location that the earlier version was given"_t);
+  return explained(Status::refused, "nothing_withdrawn", why, language);
+}
+
+// Says whether resources of this type hold until they are ended, and do not report one event.
+bool is_lasting_type(std::string_view type) {
+  return clinical::is_among(type,
+                            {"AllergyIntolerance", "Condition", "Flag", "MedicationRequest", "MedicationStatement", "ServiceRequest"});
+}
+
+bool is_ending(const fhir::Resource& resource) {
+  if (!is_lasting_type(resource.type)) return is_in_error(resource);
+  return std::ranges::any_of(clinical::record_entries(resource.text, Language::english, 0).entries, [&](const clinical::Entry& one) {
+    return one.type == resource.type && one.status != clinical::Status::current && one.status != clinical::Status::planned;
+  });
 }
 
 // A member's Patient keeps its link for good, so refusing it would stop all transactions that have it.
@@ -62,6 +76,7 @@ class EntryWriter {
         labels.push_back(filing_.labels_key(one.version.name, *one.version.subject));
     }
     rows_.prefetch(std::move(labels));
+    find_endable();
     std::vector<std::string> names;
     std::vector<const Version*> stored;
     for (std::size_t i = 0; i < plans_.size(); ++i) {
@@ -72,6 +87,7 @@ class EntryWriter {
     for (const std::string& name : names) rows_.prefetch_later(rows_.key_of(name));
     versions_.labels().expect(stored);
     filing_.prefetch(names);
+    for (std::size_t i = 0; i < plans_.size(); ++i) refuse_if_nothing_is_withdrawn(i);
     std::vector<IntakeOutcome> outcomes(plans_.size());
     for (const bool takes_shared : {true, false}) {
       for (std::size_t i = 0; i < plans_.size(); ++i) {
@@ -101,6 +117,7 @@ class EntryWriter {
     Version version{};
     bool is_begun = false;
     std::optional<IntakeOutcome> refusal{};
+    std::vector<std::string> endable{};
   };
 
   [[nodiscard]] IntakeOutcome refused(std::string code, const Failure& why) const {
@@ -128,6 +145,42 @@ class EntryWriter {
     }
   }
 
+  // A live POST with only a short id gets an alias of its id, patient and code, by which the POST that ends it finds it.
+  void find_endable() {
+    std::vector<std::string> aliases;
+    std::vector<std::size_t> endings;
+    for (std::size_t i = 0; i < plans_.size() && !filing_.source().is_back_catalogue; ++i) {
+      const SentEntry& entry = entries_.all[i];
+      const fhir::Resource& resource = entry.resource();
+      const bool is_vague = !resource.id.empty() && entry.aliases.empty() && (resource.date.empty() || is_lasting_type(resource.type));
+      if (!is_vague || !is_stored(i) || subjects_.of(i) == nullptr || !plans_[i].version.name.empty()) continue;
+      const std::string what = fhir::with_references(
+          subject_matter(resource.text), [&](const std::string& reference, bool is_url) { return renamed(i, reference, is_url, 0); });
+      if (what.empty()) continue;
+      aliases.push_back(name_of(resource) + " " + to_hex(hash({subjects_.of(i)->digest, as_bytes(what)})));
+      plans_[i].version.aliases = {aliases.back()};
+      if (is_ending(resource)) endings.push_back(i);
+    }
+    filing_.prefetch({}, aliases);
+    for (const std::size_t i : endings) plans_[i].endable = filing_.names_of(plans_[i].version.aliases.front());
+  }
+
+  // Without a trusted id, the version that the sender means may be in the chart under another name.
+  void refuse_if_nothing_is_withdrawn(std::size_t i) {
+    const SentEntry& entry = entries_.all[i];
+    const Version& version = plans_[i].version;
+    if (!is_stored(i) || !version.withdraws || version.subject == nullptr || version.subject->has_left) return;
+    const Known row = filing_.known(version.name);
+    const bool is_ignored =
+        entry.action == IntakeAction::create_if_absent && row.state == Known::State::current && row.digest != version.digest;
+    if (!is_ignored && (entry.has_trusted_id || row.state != Known::State::absent)) return;
+    plans_[i].refusal = nothing_withdrawn(filing_.source().language);
+    // Its files would count as current without it.
+    for (const std::string& link : entry.enclosed.links) {
+      if (const auto file = entries_.find(link, entry)) plans_[*file].refusal = plans_[i].refusal;
+    }
+  }
+
   std::optional<std::string> renamed(std::size_t i, const std::string& reference, bool is_url, unsigned depth) {
     constexpr unsigned deepest = 16;
     const SentEntry& from = entries_.all[i];
@@ -136,14 +189,19 @@ class EntryWriter {
       const std::string& type = entries_.all[*other].resource().type;
       if (is_url && type != "Binary" && !reference.starts_with("urn:")) return std::nullopt;
       const std::string& name = plans_[*other].version.name;
-      if (name.empty() && depth < deepest) prepare(*other, depth + 1);
+      // The name of a shared resource depends on what it stands for.
+      if ((name.empty() || subjects_.of(*other) == nullptr) && depth < deepest) prepare(*other, depth + 1);
       return name.empty() ? stand_in(*other) : name;
     }
     if (is_url) return std::nullopt;
     std::string name = relative(reference, from.sent, filing_.source().base);
     const std::string alias = alias_in(name);
     const auto matches = alias.empty() ? std::vector<std::string>() : filing_.names_of(alias);
-    return matches.size() == 1 ? matches.front() : name;
+    const bool is_conditional = name.find('?') != std::string::npos;
+    if (matches.size() == 1) name = matches.front();
+    if (names_medicine(name) && (is_conditional ? matches.size() > 1 : may_name_shared(name) && filing_.known(name).is_disputed))
+      plans_[i].refusal = refused("reference_ambiguous", fhir::ambiguous_medicine(reference));
+    return name;
   }
 
   // Names an entry whose own references cannot be waited for, since they lead in a circle, or that is not stored.
@@ -169,7 +227,7 @@ class EntryWriter {
       const auto file = entries_.find(link, entry);
       return file && !entries_.all[*file].enclosed.people.empty();
     });
-    version.aliases = entry.aliases;
+    version.aliases.insert(version.aliases.end(), entry.aliases.begin(), entry.aliases.end());
     version.threads.insert(entry.enclosed.threads.begin(), entry.enclosed.threads.end());
     version.other_labels = entry.enclosed.labels;
     version.resource = entry.sent;
@@ -186,7 +244,7 @@ class EntryWriter {
       resource.references.assign(references.begin(), references.end());
       for (std::string& one : resource.encounters) one = renamed(i, one, false, depth).value_or(one);
     }
-    versions_.identify(entry, version);
+    if (!versions_.identify(entry, version, plans_[i].endable)) plans_[i].refusal = nothing_withdrawn(filing_.source().language);
     resource.id = version.name.substr(resource.type.size() + 1);
     resource.text = R"({"resourceType":")" + resource.type + R"(","id":")" + resource.id + "\"" +
                     fhir::members_without(resource.text, {"resourceType", "id"}) + "}";
@@ -226,13 +284,9 @@ class EntryWriter {
   IntakeOutcome file(std::size_t i) {
     const SentEntry& entry = entries_.all[i];
     if (plans_[i].refusal) return *plans_[i].refusal;
-    const bool withdraws = plans_[i].version.withdraws;
     IntakeOutcome outcome = versions_.take(std::move(plans_[i].version));
     if (outcome.status > Status::repeat) return outcome;
-    IntakeOutcome warning = follow_links(entry, outcome.location, subjects_.of(i));
-    // Without a trusted id, the version that the sender means may be in the chart under another name.
-    if (withdraws && !entry.has_trusted_id && outcome.status == Status::written && !outcome.is_update)
-      warning = nothing_withdrawn(filing_.source().language);
+    const IntakeOutcome warning = follow_links(entry, outcome.location, subjects_.of(i));
     if (outcome.code.empty() || !clinical::is_among(warning.code, {"", "invalid"}))
       std::tie(outcome.code, outcome.why) = std::tie(warning.code, warning.why);
     return outcome;

@@ -73,8 +73,10 @@ LabelKeys label_keys_of(const Version& version) {
   LabelKeys keys;
   const std::string type = type_in_name(version);
   if (version.action != IntakeAction::add) keys.own.push_back("about " + version.name);
-  if (!version.aliases.empty() && type != "Encounter") keys.own.push_back("essence " + to_hex(version.essence));
-  for (const std::string& alias : version.aliases) {
+  clinical::Texts by_identifier = version.aliases;
+  std::erase_if(by_identifier, [](const std::string& alias) { return alias.find('?') == std::string::npos; });
+  if (!by_identifier.empty() && type != "Encounter") keys.own.push_back("essence " + to_hex(version.essence));
+  for (const std::string& alias : by_identifier) {
     const std::string identifier = alias.substr(alias.find('?') + 1);
     is_document_type(type) ? keys.own.push_back("document " + identifier) : keys.aliases.push_back("identifier " + identifier);
   }

@@ -77,7 +77,7 @@ bool may_name_shared(std::string_view reference) {
 
 bool names_medicine(std::string_view reference) {
   return reference.find("/Medication/") != std::string_view::npos ||
-         clinical::is_among(reference.substr(0, reference.find_first_of("/?")), {"Medication", "Substance"});
+         fhir::is_medicine_type(reference.substr(0, reference.find_first_of("/?")));
 }
 
 std::optional<Identity> RecordDrafts::owner_of(const Bytes32& key) {

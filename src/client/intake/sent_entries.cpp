@@ -9,6 +9,7 @@
 #include "host/fhir/labels.h"
 #include "host/fhir/preconditions.h"
 #include "host/fhir/validate.h"
+#include "host/formats/common/strict_reading.h"
 #include "host/formats/common/text_decoding.h"
 #include "host/formats/payloads.h"
 
@@ -40,8 +41,7 @@ Result<void> read_target(const std::string& target, SentEntry& entry) {
   }
   if ((entry.has_trusted_id || !resource.id.empty()) && !is_resource_id(resource.id))
     return failure("an id has 1 to 256 letters, digits, hyphens, underscores or dots"_t);
-  constexpr std::size_t uuid_digits = 32;
-  const bool is_trusted = entry.action == Action::write || has_own_address(entry.sent) || resource.id.size() >= uuid_digits;
+  const bool is_trusted = entry.action == Action::write || has_own_address(entry.sent) || entry.has_unique_id();
   entry.has_trusted_id = entry.has_trusted_id || (is_trusted && !resource.id.empty());
   return {};
 }
@@ -74,6 +74,7 @@ Failure failure_of(const fhir::Issue& issue) {
 
 Result<void> read_document_bundle(const std::string& json, SentEntry& entry) {
   if (fhir::text_member(json, "type") != "document") return failure("a bundle within a bundle must be a document: send it by itself"_t);
+  TRY_VOID(formats::read_strictly(json));
   auto imported = fhir::import_bundle(as_bytes(json));
   if (!imported) return tl::unexpected(Failure::of(imported.error()));
   if (!imported->refused.empty()) return tl::unexpected(failure_of(imported->refused.front().outcome.issues.front()));
@@ -208,6 +209,8 @@ SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language
   }
   const std::string other(version.other_than_r4());
   for (SentEntry& entry : all) {
+    if (const Failure doubt = references.doubt_about(entry.sent); !doubt.empty() && !entry.refusal)
+      entry.refusal = explained(Status::refused, "reference_ambiguous", doubt, language);
     if (other.empty() || entry.flaw.empty()) continue;
     entry.refusal = explained(Status::refused, "invalid", Failure("this is FHIR {0}: send FHIR R4 ({1})"_t, {other, entry.flaw}), language);
   }
@@ -222,20 +225,16 @@ std::optional<std::size_t> SentEntries::find(const std::string& reference, const
 }  // namespace intake
 
 Result<std::vector<IntakeEntry>> intake_entries(std::string_view json) {
-  if (json.starts_with("\xef\xbb\xbf")) json.remove_prefix(3);
-  const auto resources = fhir::resources_in(json, fhir::most_entries);
-  if (!resources || resources->empty()) return tl::unexpected(Failure::of(resources ? Reject::fhir_resource : resources.error()));
+  TRY(const auto resources, formats::read_strictly(json));
   std::vector<IntakeEntry> all;
-  for (const std::string_view one : *resources) {
+  for (const auto& [one, entries] : resources) {
     const bool is_bundle = fhir::type_of(one) == "Bundle";
     if (!is_bundle || fhir::text_member(one, "type") == "document") {
       all.push_back({std::string(one), {}, is_bundle ? IntakeEntry::Action::create : IntakeEntry::Action::write});
-    } else if (const std::string_view list = fhir::member_json(one, "entry"); !list.empty()) {
-      const auto entries = fhir::elements_of(list, fhir::most_entries);
-      if (!entries) return tl::unexpected(Failure::of(entries.error() == Reject::too_long ? Reject::fhir_resources : entries.error()));
-      const std::string labels = fhir::wrapper_labels(one);
-      for (const std::string_view entry : *entries) all.push_back(intake::entry_in_bundle(entry, labels));
+      continue;
     }
+    const std::string labels = fhir::wrapper_labels(one);
+    for (const std::string_view entry : entries) all.push_back(intake::entry_in_bundle(entry, labels));
   }
   return all;
 }

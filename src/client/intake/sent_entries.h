@@ -21,6 +21,8 @@ struct SentEntry {
   formats::Enclosed enclosed{};
 
   [[nodiscard]] const fhir::Resource& resource() const { return sent.resource; }
+  // Says whether the id is so long that no sender reuses it, as a UUID is.
+  [[nodiscard]] bool has_unique_id() const { return resource().id.size() >= 32; }
   [[nodiscard]] bool is_written() const { return !refusal && action != IntakeEntry::Action::remove; }
 };
 

@@ -3,15 +3,13 @@
 #include <algorithm>
 
 #include "core/crypto/primitives/hash.h"
-#include "host/formats/hl7v2/hl7v2_translation.h"
+#include "host/formats/hl7v2/hl7v2_timing.h"
 
 namespace caduceus::intake {
 namespace {
 
 namespace v2 = formats::v2;
 using clinical::is_among;
-
-bool begins_order(const v2::Segment& one) { return is_among(one.name(), {"OBR", "TXA"}); }
 
 std::string stated_values(v2::Segments order) {
   std::string all;
@@ -72,6 +70,36 @@ std::optional<SentOrder> sent_order(const v2::Translation& message, v2::Segments
   return document;
 }
 
+// Takes the segments from an ORC to the next. An ending has no order, since it is rightly sent for the wrong patient.
+std::optional<SentOrder> sent_medicine(const v2::Translation& message, v2::Segments order) {
+  const auto count = [&](std::string_view name) { return std::ranges::count(order, name, &v2::Segment::name); };
+  const v2::Segment &orc = order.front(), &rxo = v2::first_named(order, "RXO"), &rxe = v2::first_named(order, "RXE"),
+                    &rxd = v2::first_named(order, "RXD"), &rxa = v2::first_named(order, "RXA");
+  const v2::Field number = orc[2].otherwise(orc[3]), product = rxe[2].otherwise(rxo[1]).otherwise(rxd[2]).otherwise(rxa[5]);
+  const bool has_ended = !is_among(v2::prescription_status(orc), {"active", "unknown"}) || rxa[21].code() == "D";
+  // Vaccination registers give the number 9999 to every dose that was not given.
+  const bool has_number = !number.code().empty() && !(message.type == "VXU" && number.code() == "9999");
+  if (has_ended || !has_number || product.empty() || count("RXO") > 1 || count("RXE") > 1 || count("OBR") > 0) return std::nullopt;
+  const std::vector<v2::Schedule> schedules = v2::schedules_in(order, rxe[1].otherwise(orc[7]));
+  const v2::Field start = schedules.empty() ? v2::Field() : schedules.front().start;
+  const std::string time = rxa[3].otherwise(rxd[3]).otherwise(start).otherwise(orc[9]).otherwise(orc[15]).code();
+  const std::string what = clinical::first_of({product.code(), product.code(2)});
+  const std::string dose = rxa[6].otherwise(rxd[4]).otherwise(rxe[3]).otherwise(rxo[2]).code();
+  return SentOrder{{clinical::joined({"medicine", message.sender, number.code(), what}, "\r")},
+                   marks_of(what, time, dose, false),
+                   message.other_issuer(number),
+                   count("RXA") + count("RXD") == 0};
+}
+
+// `head` is what precedes the first order.
+bool has_other_content(v2::Segments head, v2::Segments all, bool has_medicines) {
+  const auto has = [](v2::Segments segments, std::initializer_list<std::string_view> names) {
+    return std::ranges::any_of(segments, [&](const v2::Segment& one) { return is_among(one.name(), names); });
+  };
+  return has(head, {"OBX"}) || has(all, {"AL1", "IAM", "DG1", "PRB", "PR1", "ZAL", "ZAM"}) ||
+         has(has_medicines ? head : all, {"RXO", "RXE", "RXA", "RXD"});
+}
+
 std::set<std::string> threads_in(const v2::Message& message) {
   std::set<std::string> all;
   const bool has_tests = !v2::first_named(message.segments, "OBR").text.empty();
@@ -95,22 +123,22 @@ SentOrders orders_in(std::string_view message, const formats::Decoding& decoding
   const auto parsed = v2::parse_message(message, decoding);
   if (!parsed) return {};
   SentOrders orders{.threads = threads_in(*parsed)};
-  if (!is_among(parsed->type(), {"ORU", "OUL", "MDM"})) return orders;
+  const bool has_medicines = is_among(parsed->type(), {"ORM", "OMP", "RDE", "RDS", "RAS", "VXU"});
+  if (!has_medicines && !is_among(parsed->type(), {"ORU", "OUL", "MDM"})) return orders;
   const v2::Translation header(*parsed);
   orders.sent = static_cast<std::uint64_t>(std::max<clinical::Seconds>(0, clinical::seconds_of(header.sent).value_or(0)));
   const v2::Segments all = parsed->segments;
   const v2::Segment none;
-  bool is_in_order = false;
+  const auto begins_order = [&](const v2::Segment& one) {
+    return has_medicines ? one.name() == "ORC" : is_among(one.name(), {"OBR", "TXA"});
+  };
+  orders.has_more = has_other_content({all.begin(), std::ranges::find_if(all, begins_order)}, all, has_medicines);
   for (auto one = all.begin() + 1; one != all.end(); ++one) {
-    if (is_among(one->name(), {"AL1", "IAM", "DG1", "PRB", "PR1", "RXO", "RXE", "RXA", "RXD", "ZAL", "ZAM"}) ||
-        (one->name() == "OBX" && !is_in_order))
-      orders.has_more = true;
     if (!begins_order(*one)) continue;
-    is_in_order = true;
     const v2::Segments segments(one, std::find_if(one + 1, all.end(), begins_order));
     const v2::Segment& orc = std::prev(one)->name() == "ORC" ? *std::prev(one) : none;
     add_reported(orders, *parsed, segments, orc);
-    if (auto order = sent_order(header, segments, orc)) {
+    if (auto order = has_medicines ? sent_medicine(header, segments) : sent_order(header, segments, orc)) {
       orders.all.push_back(*std::move(order));
     } else if (parsed->type() != "MDM" || !v2::first_named(segments, "OBX").text.empty()) {
       orders.has_more = true;

@@ -12,7 +12,7 @@ namespace caduceus::intake {
 
 // Digests, each of which is zero if the message says too little.
 struct OrderMarks {
-  Bytes32 occasion{};  // of the test or the type of document, and its time to the minute
+  Bytes32 occasion{};  // of the test, the product or the type of document, and its time to the minute
   Bytes32 content{};   // of the values and their time
   Bytes32 day{}, values{};
 
@@ -20,9 +20,10 @@ struct OrderMarks {
 };
 
 struct SentOrder {
-  std::vector<std::string> numbers{};  // its own, then that of a document that it replaces; with the sender and the test
+  std::vector<std::string> numbers{};  // its own, then that of a document that it replaces; with the sender, and the test or product
   OrderMarks marks{};
   std::string issuer{};  // the namespace of its number, unless that is the sender
+  bool is_prescription = false;  // and no dispense or administration under one
 };
 
 struct SentOrders {
@@ -35,7 +36,7 @@ struct SentOrders {
   std::set<std::string> threads{};  // the results, prescriptions and documents that it begins or continues; also of a CDA document
 };
 
-// A message without results or documents gives only threads.
+// A message without results, documents, medicines or vaccinations gives only threads.
 [[nodiscard]] SentOrders orders_in(std::string_view message, const formats::Decoding& decoding);
 
 }  // namespace caduceus::intake

@@ -24,10 +24,7 @@ Bytes32 essence_of(const SentEntry& entry, const Version& version) {
   const fhir::Resource& resource = version.resource.resource;
   if (resource.type == "Patient") return sha256(as_bytes(resource.type));
   if (entry.resource().id.empty() && entry.aliases.empty()) return version.digest;
-  static constexpr auto names =
-      std::to_array<std::string_view>({"code", "medicationCodeableConcept", "medicationReference", "vaccineCode", "name", "class"});
-  std::string what;
-  for (const fhir::Member& one : fhir::members_named(resource.text, names).value_or(std::vector<fhir::Member>())) what += one.value;
+  const std::string what = subject_matter(resource.text);
   if (what.empty() || (entry.aliases.empty() && resource.date.empty())) return version.digest;
   return hash({as_bytes(what), as_bytes(resource.date), as_bytes(fhir::member_json(resource.text, "identifier"))});
 }
@@ -125,7 +122,7 @@ IntakeOutcome with_move(IntakeOutcome outcome, Move move, Language language) {
   Failure why("{0}; the earlier version was withdrawn from the chart that had it"_t, {own});
   outcome.code = "moved";
   if (move == Move::reused) {
-    why = Failure("{0}; another patient's chart has a result or document with this number, and keeps it: check whose it is"_t, {own});
+    why = Failure("{0}; another patient's chart has an order or document with this number, and keeps it: check whose it is"_t, {own});
     outcome.code = "number_reused";
   } else if (move == Move::stays) {
     why = Failure(
@@ -152,6 +149,14 @@ Failure why_outdated(bool is_undecided) {
 }
 
 }  // namespace
+
+std::string subject_matter(std::string_view json) {
+  static constexpr auto names =
+      std::to_array<std::string_view>({"code", "medicationCodeableConcept", "medicationReference", "vaccineCode", "name", "class"});
+  std::string what;
+  for (const fhir::Member& one : fhir::members_named(json, names).value_or(std::vector<fhir::Member>())) what += one.value;
+  return what;
+}
 
 std::string document_name(const std::string& key) {
   constexpr std::string_view binary = "Binary/";
@@ -186,7 +191,7 @@ bool Versions::may_have(const std::string& name, const Version& version) {
   const bool has_patient =
       filing_.is_about(name, version.subject) || (version.subject != nullptr && filing_.is_misfiled(name, *version.subject));
   if (row.state == Known::State::superseded) return has_patient;
-  return row.essence == Bytes32{} || (has_patient && row.essence == version.essence);
+  return row.essence == Bytes32{} || (has_patient && (row.essence == version.essence || row.digest == version.digest));
 }
 
 // Two entries of one call are never versions of each other by their essence: they may be the steps of a taper.
@@ -199,10 +204,60 @@ std::string Versions::chosen_name(const SentEntry& entry, const Version& version
   return derived(claim(derived(version.essence)) ? version.essence : version.digest);
 }
 
-void Versions::identify(const SentEntry& entry, Version& version) {
+// An ending is a version of the one resource with its id, patient and code, unless both have a time: then their essence decides.
+bool Versions::name_as_ending(const SentEntry& entry, Version& version, std::vector<std::string> endable) {
+  const auto is_repeated = [&](const std::string& name) { return filing_.known(name).digest == version.digest; };
+  std::erase_if(endable, [&](const std::string& name) {
+    const Known row = filing_.known(name);
+    const bool has_other_time = !entry.resource().date.empty() && row.essence != row.digest && !is_repeated(name);
+    return has_other_time || claimed_.contains(name) || !filing_.is_about(name, version.subject);
+  });
+  if (!std::ranges::all_of(endable, is_repeated)) std::erase_if(endable, is_repeated);
+  if (endable.size() != 1) return endable.empty();
+  version.name = endable.front();
+  // If the first version comes again, it is still the same resource.
+  version.essence = filing_.known(version.name).essence;
+  claimed_.emplace(version.name, hash({version.digest, subject_digest(version.subject)}));
+  return true;
+}
+
+// A shared resource that stands for something else than the stored one of its id neither replaces that one, nor is replaced by it.
+void Versions::keep_meanings_apart(const SentEntry& entry, Version& version) {
+  if (!entry.condition.empty() && !filing_.names_of(entry.condition).empty()) return;
+  const std::string own = name_of(entry.resource()), meaning = fhir::meaning_of(version.resource.resource.text);
+  const Known row = filing_.known(own);
+  const auto first = meanings_.try_emplace(own, row.json.value.empty() ? meaning : fhir::meaning_of(as_text(row.json.value))).first;
+  if (first->second == meaning) return;
+  if (version.name == own) version.name = derived_name(entry.resource(), nullptr, version.digest);
+  std::erase(version.aliases, entry.sent.full_url);
+  if (names_medicine(own) && !row.is_disputed && !version.stamp.is_before(row.stamp)) filing_.set_disputed(own, true);
+}
+
+bool Versions::identify(const SentEntry& entry, Version& version, std::vector<std::string> endable) {
   version.digest = resource_digest(version.resource.resource.text);
   version.essence = essence_of(entry, version);
+  const bool is_certain = name_as_ending(entry, version, std::move(endable));
   if (version.name.empty()) version.name = chosen_name(entry, version);
+  // Only a live PUT says that a short id has kept its meaning.
+  version.may_share_name = !entry.resource().id.empty() && !entry.has_unique_id() && entry.resource().type != "Patient" &&
+                           (entry.action != IntakeAction::write || filing_.source().is_back_catalogue);
+  if (version.may_share_name && version.subject == nullptr) keep_meanings_apart(entry, version);
+  return is_certain;
+}
+
+// Returns the answer to a version that may not replace what has its name.
+std::optional<IntakeOutcome> Versions::answer_for_taken_name(const Known& row, const Version& version) {
+  if (row.state != Known::State::current) return std::nullopt;
+  const auto anothers = [&](const Failure& why) { return explained(Status::refused, "patient_other", why, filing_.source().language); };
+  if (version.action == IntakeAction::create_if_absent) {
+    if (filing_.is_about(version.name, version.subject)) return IntakeOutcome{Status::repeat, {}, {}, version.name};
+    return anothers("another patient's resource has this identifier: use PUT to move it"_t);
+  }
+  if (!version.may_share_name || !filing_.source().is_back_catalogue || version.subject == nullptr) return std::nullopt;
+  if (filing_.is_about(version.name, version.subject) || filing_.is_misfiled(version.name, *version.subject)) return std::nullopt;
+  // An import takes another patient's resource for a version of its own only if all else agrees, and their meta orders them.
+  if (row.essence == version.essence && (row.stamp.is_before(version.stamp) || version.stamp.is_before(row.stamp))) return std::nullopt;
+  return anothers("another patient's resource has this id: import each system's export under its own --source, with ids of its own"_t);
 }
 
 // A version about somebody else, who is no member, withdraws what a member had under its name.
@@ -235,11 +290,7 @@ IntakeOutcome Versions::take(Version version) {
   }
   const Known row = filing_.known(name);
   const bool is_there = row.state == Known::State::current;
-  if (is_there && version.action == IntakeAction::create_if_absent) {
-    if (filing_.is_about(name, version.subject)) return {Status::repeat, {}, {}, name};
-    return explained(Status::refused, "patient_other", Failure("another patient's resource has this identifier: use PUT to move it"_t),
-                     language);
-  }
+  if (auto answer = answer_for_taken_name(row, version)) return *std::move(answer);
   const bool has_content = is_there && row.digest == version.digest;
   const bool is_repeat = has_content && filing_.is_about(name, version.subject);
   const bool is_rebound = has_content && row.subject == subject_digest(version.subject);
@@ -334,6 +385,14 @@ Move Versions::move_by_ids(const IntakeDocument& document, const Version& versio
 std::vector<OrderHolder> Versions::in_other_charts(const SentOrder& order, const Subject& subject) {
   std::vector<OrderHolder> all;
   for (const std::string& number : order.numbers) std::ranges::move(order_holders(rows_, number), std::back_inserter(all));
+  // The changes, dispenses and doses of a prescription have times of their own, and leave a chart together with it.
+  std::set<Bytes32> people;
+  for (const OrderHolder& one : all) {
+    if (order.is_prescription && is_same_order(order.marks, one.marks)) people.insert(one.person);
+  }
+  for (OrderHolder& one : all) {
+    if (people.contains(one.person)) one.marks = order.marks;
+  }
   std::erase_if(all, [&](const OrderHolder& one) { return is_other_order(order.marks, one.marks); });
   std::vector<std::string> names;
   std::ranges::transform(all, std::back_inserter(names), [](const OrderHolder& one) { return one.name.value; });

@@ -15,6 +15,9 @@ namespace caduceus::intake {
 // Names a resource that cannot have its own id.
 [[nodiscard]] std::string derived_name(const fhir::Resource& sent, const Subject* subject, const Bytes32& from);
 
+// Returns the members that say what was observed or given.
+[[nodiscard]] std::string subject_matter(std::string_view json);
+
 // Returns the name under which a document's key is filed; empty for an empty key.
 [[nodiscard]] std::string document_name(const std::string& key);
 
@@ -27,8 +30,9 @@ class Versions {
   Versions(NodeRows& rows, Filing& filing) : rows_(rows), filing_(filing), labels_(rows, filing) {}
 
   [[nodiscard]] InheritedLabels& labels() { return labels_; }
-  // Gives a resource's version its digests, and a name unless the sender's is trusted.
-  void identify(const SentEntry& entry, Version& version);
+  // Gives a resource's version its digests, and a name unless the sender's is trusted. `endable` are the names of the resources
+  // that it may end. Returns false if it ends one of several.
+  [[nodiscard]] bool identify(const SentEntry& entry, Version& version, std::vector<std::string> endable);
   [[nodiscard]] IntakeOutcome take(Version version);
   // REQUIRES: the documents and subjects outlive the filing.
   [[nodiscard]] std::vector<IntakeOutcome> take(std::span<const IntakeDocument> documents, std::span<const Bytes32> digests,
@@ -40,6 +44,9 @@ class Versions {
   [[nodiscard]] bool is_outdated(const Known& row, const Stamp& stamp) const;
   [[nodiscard]] bool may_have(const std::string& name, const Version& version);
   [[nodiscard]] std::string chosen_name(const SentEntry& entry, const Version& version);
+  [[nodiscard]] bool name_as_ending(const SentEntry& entry, Version& version, std::vector<std::string> endable);
+  void keep_meanings_apart(const SentEntry& entry, Version& version);
+  [[nodiscard]] std::optional<IntakeOutcome> answer_for_taken_name(const Known& row, const Version& version);
   [[nodiscard]] IntakeOutcome disown(const Version& version);
   [[nodiscard]] std::string numbered_name(const std::string& number);
   [[nodiscard]] Version under_number(const IntakeDocument& document, Version version);
@@ -57,6 +64,7 @@ class Versions {
   Filing& filing_;
   InheritedLabels labels_;
   std::map<std::string, Bytes32> claimed_;
+  std::map<std::string, std::string> meanings_;  // by the name of a shared resource
   std::map<std::string, std::optional<SentOrders>> stored_orders_;  // by the name of a message, if it has a record
 };
 

@@ -153,10 +153,10 @@ class Import {
   }
 
  private:
-  void refuse(const Accepted& accepted, Message why) {
+  void refuse(const Accepted& accepted, Message why, const char* code = "business-rule") {
     const Resource& resource = accepted.resource;
     const std::string place = resource.type + (resource.type == "Patient" ? ".id" : "");
-    imported_.refused.push_back({accepted.entry, name_of(resource.type, resource.id), {{{"business-rule", std::move(why), place}}}});
+    imported_.refused.push_back({accepted.entry, name_of(resource.type, resource.id), {{{code, std::move(why), place}}}});
   }
 
   Checked<void> finish(Part& part) {
@@ -184,6 +184,10 @@ class Import {
       if (one.is_refused) continue;
       if (!reasons[i].empty()) {
         refuse(one, std::move(reasons[i]));
+        continue;
+      }
+      if (Message doubt = part.references.doubt_about(one); !doubt.empty()) {
+        refuse(one, std::move(doubt), "multiple-matches");
         continue;
       }
       references.add(one, hers.size());

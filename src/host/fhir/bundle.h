@@ -76,8 +76,8 @@ using Recognise = std::function<clinical::Match(const clinical::Person&)>;
 
 // A bundle, a single resource, several of them in a list or one a line (NDJSON), or what another program wraps around
 // them. Each resource is looked at by itself; one that is refused takes nothing with it, unless it is the patient.
-// Refused as well: a second resource of one id or fullUrl, a second patient, and what is about another patient than the
-// file's. The same bytes make the same records. Reject::json_structure, json_depth, fhir_size, fhir_resource,
+// Refused as well: a second resource of one id or fullUrl, a second patient, what refers to a name of several medicines,
+// and what is about another patient than the file's. The same bytes make the same records. Reject::json_structure, json_depth, fhir_size, fhir_resource,
 // fhir_resources, fhir_records.
 [[nodiscard]] Checked<ImportedBundle> import_bundle(ByteView bytes, const Progress& progress = {}, const Recognise& recognise = {});
 

@@ -1,9 +1,13 @@
 #include "host/fhir/references.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
+#include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
+#include "host/fhir/json_edit.h"
+#include "host/fhir/json_text.h"
 
 namespace caduceus::fhir {
 namespace {
@@ -46,27 +50,61 @@ std::string absolute(std::string_view reference, std::string_view from) {
   return std::string(is_relative ? base_of(from) : "").append(reference);
 }
 
+std::string meaning_of(std::string_view resource) {
+  static constexpr auto names = std::to_array<std::string_view>(
+      {"identifier", "code", "form", "ingredient", "contained", "name", "practitioner", "deviceName", "type", "udiCarrier"});
+  nlohmann::json all = nlohmann::json::object();
+  for (const Member& one : members_named(resource, names).value_or(std::vector<Member>()))
+    all[std::string(one.name)] = parse_json(one.value);
+  // A person who has a new name is the same person, but a medicine with a new name may be another one.
+  if (is_medicine_type(text_member(resource, "resourceType"))) all.erase("identifier");
+  return (all.contains("identifier") ? all["identifier"] : all).dump();
+}
+
+Message ambiguous_medicine(const std::string& reference) {
+  return {"{0} stands for several different medicines: give each its own id, or send the right one in the same bundle"_t,
+          {shown_text(reference, 100)}};
+}
+
 bool References::add(const Accepted& accepted, std::size_t index) {
-  const std::string name = accepted.resource.id.empty() ? "" : accepted.resource.type + "/" + accepted.resource.id;
-  if (by_url_.contains(accepted.full_url)) return false;
-  const auto same = by_name_.find(name);
-  if (same != by_name_.end() && !(same->second.has_address && has_address(accepted.full_url))) return false;
-  if (!accepted.full_url.empty()) by_url_.emplace(accepted.full_url, index);
-  if (!name.empty()) by_name_.emplace(name, Named{index, has_address(accepted.full_url)});
+  const Resource& resource = accepted.resource;
+  const std::string name = resource.id.empty() ? "" : resource.type + "/" + resource.id;
+  const Named added{index, has_address(accepted.full_url), is_medicine_type(resource.type) ? meaning_of(resource.text) : ""};
+  const auto at_url = by_url_.find(accepted.full_url), same = by_name_.find(name);
+  const auto compare = [&](Named& earlier) {
+    if (!resource.type.empty() && earlier.medicine != added.medicine) earlier.is_ambiguous = true;
+  };
+  if (at_url != by_url_.end()) compare(at_url->second);
+  if (same != by_name_.end()) compare(same->second);
+  if (at_url != by_url_.end() || (same != by_name_.end() && !(same->second.has_address && added.has_address))) return false;
+  if (!accepted.full_url.empty()) by_url_.emplace(accepted.full_url, added);
+  if (!name.empty()) by_name_.emplace(name, added);
   return true;
 }
 
-std::optional<std::size_t> References::find(const std::string& reference, const std::string& from) const {
+const References::Named* References::named(const std::string& reference, const std::string& from) const {
   const std::string_view wanted = std::string_view(reference).substr(0, reference.find("/_history/"));
-  if (const auto found = by_url_.find(wanted); found != by_url_.end()) return found->second;
-  if (const auto here = by_url_.find(absolute(wanted, from)); here != by_url_.end()) return here->second;
+  if (const auto found = by_url_.find(wanted); found != by_url_.end()) return &found->second;
+  if (const auto here = by_url_.find(absolute(wanted, from)); here != by_url_.end()) return &here->second;
   const std::size_t id = wanted.rfind('/');
-  if (id == std::string_view::npos || id == 0) return {};
+  if (id == std::string_view::npos || id == 0) return nullptr;
   const std::size_t type = wanted.rfind('/', id - 1);
   const bool is_absolute = type != std::string_view::npos;
   const auto found = by_name_.find(is_absolute ? wanted.substr(type + 1) : wanted);
-  if (found == by_name_.end() || (is_absolute && found->second.has_address)) return {};
-  return found->second.index;
+  return found == by_name_.end() || (is_absolute && found->second.has_address) ? nullptr : &found->second;
+}
+
+std::optional<std::size_t> References::find(const std::string& reference, const std::string& from) const {
+  const Named* const found = named(reference, from);
+  return found == nullptr ? std::nullopt : std::optional(found->index);
+}
+
+Message References::doubt_about(const Accepted& from) const {
+  for (const std::string& reference : from.resource.references) {
+    const Named* const found = named(reference, from.full_url);
+    if (found != nullptr && found->is_ambiguous) return ambiguous_medicine(reference);
+  }
+  return {};
 }
 
 Patients::Patients(const std::vector<Accepted>& all, const References& references, const Recognise& recognise)

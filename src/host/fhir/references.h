@@ -18,6 +18,12 @@ struct Accepted {
   bool is_refused = false;  // it stands for one that was refused, so that references to it are understood
 };
 
+[[nodiscard]] inline bool is_medicine_type(std::string_view type) { return type == "Medication" || type == "Substance"; }
+// Returns which medicine, person, place or device a resource stands for, however its JSON is laid out.
+[[nodiscard]] std::string meaning_of(std::string_view resource);
+// Says why a resource that refers to a medicine by a name of several is refused.
+[[nodiscard]] Message ambiguous_medicine(const std::string& reference);
+
 class References {
  public:
   // False when another one has its fullUrl, or its type and id at the same address, already: then it is not added.
@@ -25,14 +31,19 @@ class References {
   // The index of the one that is meant: by its fullUrl, or by Type/id. An absolute reference means nothing at another
   // address; a relative one means, first of all, one at the address of `from`, the fullUrl of the resource that refers.
   [[nodiscard]] std::optional<std::size_t> find(const std::string& reference, const std::string& from = {}) const;
+  // Returns ambiguous_medicine() if a resource refers to a name that was added for different medicines, and else nothing.
+  [[nodiscard]] Message doubt_about(const Accepted& from) const;
 
  private:
   struct Named {
     std::size_t index;
     bool has_address;  // its fullUrl is http
+    std::string medicine;  // the meaning_of() one, and else empty
+    bool is_ambiguous = false;
   };
-  std::map<std::string, std::size_t, std::less<>> by_url_;
-  std::map<std::string, Named, std::less<>> by_name_;
+  [[nodiscard]] const Named* named(const std::string& reference, const std::string& from) const;
+
+  std::map<std::string, Named, std::less<>> by_url_, by_name_;
 };
 
 // A reference without its version, and with the address of `from`, the fullUrl of the resource that refers, when it has

@@ -55,6 +55,7 @@ class ExportReader {
   Result<Reading> finish(const std::string& charset) {
     std::map<std::size_t, std::vector<std::size_t>> by_patient;
     for (std::size_t i = 0; i < all_.size(); ++i) {
+      if (Failure doubt = references_.doubt_about(all_[i]); !doubt.empty()) return failure(std::move(doubt));
       if (const auto patient = patient_of(i)) by_patient[*patient].push_back(i);
     }
     is_used_.resize(all_.size());

@@ -2,6 +2,7 @@
 #include "client/intake/sent_documents.h"
 #include "core/clinical/select/proposal.h"
 #include "servers/hospital_fhir/feed_call.h"
+#include "test/documents/damaged_bundles.h"
 #include "test/fed_hospital.h"
 
 namespace caduceus {
@@ -64,19 +65,138 @@ TEST_F(FeedWritesTest, APatientResourceRecordsADeathAndItsCorrectionWithdrawsIt)
   EXPECT_FALSE(roles::patient_standing(view, nora).note.death.holds());
 }
 
-TEST_F(FeedWritesTest, AWithdrawalThatFindsNoEarlierVersionGivesAWarning) {
-  const std::string in_error = ",'verificationStatus':{'coding':[{'code':'entered-in-error'}]}";
-  const auto post = [&](const std::string& more) { return send("POST", "AllergyIntolerance", latex(to_nora + more)); };
-  EXPECT_EQ(post(",'id':'17'"), "201 written");
-  EXPECT_EQ(post(",'id':'17'" + in_error), "201 written nothing_withdrawn");
-  EXPECT_EQ(post(in_error), "201 written nothing_withdrawn");
-  EXPECT_EQ(charted(), "Latex");
-  send("DELETE", "AllergyIntolerance/17");
-  EXPECT_EQ(charted(), "");
+TEST_F(FeedWritesTest, ADamagedBundleIsRefusedWhole) {
+  for (const auto& [text, cause] : samples::damaged_bundles(latex(to_nora), latex(to_nora + ",'id':'2'")))
+    EXPECT_EQ(send("POST", "", text), "400") << cause;
+  EXPECT_THAT(current(), ElementsAre());
+}
 
+TEST_F(FeedWritesTest, ADamagedDocumentOrBinaryIsRefused) {
+  const std::string entries = "'entry':[{'resource':" + person("7", ",'id':'n'") + "},{'resourse':" + latex(to_id("n")) + "}]";
+  EXPECT_EQ(send("POST", "Bundle", "{'resourceType':'Bundle','type':'document'," + entries + "}"), "400 refused");
+  for (const char* const more : {",'data':'JVBERi0y'", ",'meta':{'securty':[{'code':'R'}]}", ",'meta':{'security':[{'code':'R',}]}"})
+    EXPECT_EQ(send("POST", "Binary", binary("JVBERi0x", ",'securityContext':" + to_nora + more)), "400") << more;
+  EXPECT_THAT(current(), ElementsAre());
+  EXPECT_EQ(put_inline(noras_cda() + ","), "201 written partly_unread");
+}
+
+struct SendersNamesTest : FeedWritesTest {
+  const std::string address = "http://ehr.example/fhir/Medication/1";
+  const std::string in_error = ",'verificationStatus':{'coding':[{'code':'entered-in-error'}]}";
+
+  static std::string medicine(const std::string& text) { return "{'resourceType':'Medication','id':'1','code':{'text':'" + text + "'}}"; }
+  [[nodiscard]] std::string addressed(const std::string& text) const { return medicine(text) + ",'fullUrl':'" + address + "'"; }
+  [[nodiscard]] std::string order(const std::string& id, const std::string& reference, const std::string& status = "active") const {
+    return "{'resourceType':'MedicationRequest','intent':'order','id':'" + id + "','status':'" + status + "','subject':" + to_nora +
+           ",'medicationReference':{'reference':'" + reference + "'}}";
+  }
+  [[nodiscard]] std::string medicines() const { return charted(clinical::Section::medicines); }
+  std::string post_latex(const std::string& more) { return send("POST", "AllergyIntolerance", latex(to_nora + more)); }
+  // Returns the code of the last entry's outcome.
+  std::string imported(std::string json) {
+    std::ranges::replace(json, '\'', '"');
+    return Intake(node).take({"ehr", true}, intake_entries(json).value()).back().code;
+  }
+  static std::string collection(const std::string& first, const std::string& second) {
+    return "{'resourceType':'Bundle','type':'collection','entry':[{'resource':" + first + "},{'resource':" + second + "}]}";
+  }
+  static auto has_both(const std::string& one, const std::string& other) { return testing::AnyOf(one + ", " + other, other + ", " + one); }
+};
+
+TEST_F(SendersNamesTest, AnImportedOrderGetsTheMedicineOfItsOwnBundle) {
+  for (int round = 0; round < 2; ++round) {
+    EXPECT_EQ(imported(collection(addressed("Digoxin"), order("a", address))), "");
+    EXPECT_EQ(imported(collection(addressed("Lithium"), order("b", address))), "");
+    EXPECT_THAT(medicines(), has_both("Digoxin", "Lithium"));
+    EXPECT_EQ(current().size(), 2U);
+  }
+  EXPECT_EQ(imported(order("c", "Medication/1")), "reference_ambiguous");
+}
+
+TEST_F(SendersNamesTest, ASecondExportWithTheSameIdsKeepsItsMedicinesAndTakesNobodysResources) {
+  EXPECT_EQ(imported(medicine("Digoxin") + order("a", "Medication/1")), "");
+  EXPECT_EQ(imported(medicine("Lithium") + order("b", "Medication/1")), "");
+  const auto allergy = [](const std::string& number, const std::string& text, const std::string& year) {
+    return "{'resourceType':'AllergyIntolerance','id':'1','meta':{'lastUpdated':'" + year + "-01-01T00:00:00Z'},'code':{'text':'" + text +
+           "'},'patient':{'reference':'Patient?identifier=urn:mrn|" + number + "'}}";
+  };
+  EXPECT_EQ(imported(allergy("7", "Latex", "2022")), "");
+  for (const char* const year : {"2021", "2022", "2023"}) EXPECT_EQ(imported(allergy("8", "Iodine", year)), "patient_other");
+  EXPECT_THAT(medicines(), has_both("Digoxin", "Lithium"));
+  EXPECT_EQ(charted(), "Latex");
+}
+
+TEST_F(SendersNamesTest, APostedMedicineChangesNoOtherOrderAndItsIdThenNeedsAPut) {
+  EXPECT_EQ(transact({order("a", address), addressed("Digoxin")}), "200");
+  EXPECT_EQ(transact({order("b", address), addressed("Lithium")}), "200");
+  EXPECT_THAT(medicines(), has_both("Digoxin", "Lithium"));
+  for (const std::string& name : {address, std::string("Medication/1")})
+    EXPECT_EQ(send("PUT", "MedicationRequest/c", order("c", name)), "422 refused");
+  EXPECT_EQ(send("PUT", "Medication/1", medicine("Digoxin")), "200 repeat");
+  EXPECT_EQ(send("PUT", "MedicationRequest/c", order("c", "Medication/1")), "201 written");
+}
+
+TEST_F(SendersNamesTest, ANameOfTwoMedicinesInOneBundleIsRefused) {
+  EXPECT_EQ(transact({addressed("Digoxin"), addressed("Lithium"), order("a", address)}), "422");
+  const clinical::Texts both{medicine("Digoxin") + ",'fullUrl':'urn:uuid:1'", medicine("Lithium") + ",'fullUrl':'urn:uuid:2'"};
+  EXPECT_EQ(transact({both[0], both[1], order("a", "Medication/1")}), "422");
+  EXPECT_EQ(transact({both[0], both[1], order("a", "urn:uuid:2")}), "200");
+  EXPECT_EQ(medicines(), "Lithium");
+}
+
+TEST_F(SendersNamesTest, AShortIdEndsItsResourceEvenIfSomethingElseHasThatId) {
+  EXPECT_EQ(send("POST", "AllergyIntolerance",
+                 "{'resourceType':'AllergyIntolerance','id':'17','code':{'text':'Kiwi'},'patient':" + to_nora + "}"),
+            "201 written");
+  EXPECT_EQ(post_latex(",'id':'17'"), "201 written");
+  EXPECT_EQ(post_latex(",'id':'17'" + in_error), "200 written");
+  EXPECT_EQ(post_latex(",'id':'17'" + in_error), "200 repeat");
+  EXPECT_EQ(charted(), "Kiwi");
+  EXPECT_EQ(transact({medicine("Digoxin"), order("5", "Medication/1")}), "200");
+  EXPECT_EQ(transact({medicine("Lithium"), order("5", "Medication/1")}), "200");
+  EXPECT_EQ(transact({medicine("Digoxin"), order("5", "Medication/1", "stopped")}), "200");
+  EXPECT_EQ(medicines(), "Lithium");
+  EXPECT_EQ(current().size(), 4U);
+}
+
+TEST_F(SendersNamesTest, TenTimesTheEndingsTakeNoMoreRoundTrips) {
+  const auto trips_for = [&](int count) {
+    clinical::Texts entries;
+    for (int i = count; i < 2 * count; ++i)
+      entries.push_back(latex(to_nora + ",'id':'" + std::to_string(i) + "','clinicalStatus':{'coding':[{'code':'resolved'}]}"));
+    round_trips = 0;
+    EXPECT_EQ(transact(entries), "200");
+    return round_trips;
+  };
+  trips_for(1);
+  EXPECT_EQ(trips_for(5), trips_for(50));
+}
+
+TEST_F(SendersNamesTest, AWithdrawalThatFindsNoSingleEarlierVersionIsRefused) {
+  EXPECT_EQ(post_latex(",'id':'17'"), "201 written");
+  EXPECT_EQ(post_latex(",'id':'16'" + in_error), "422 refused");
+  EXPECT_EQ(post_latex(in_error), "422 refused");
+  EXPECT_EQ(post_latex(",'id':'17','criticality':'high'"), "201 written");
+  EXPECT_EQ(post_latex(",'id':'17'" + in_error), "422 refused");
+  EXPECT_THAT(journal_of("ehr"), testing::Each(testing::StartsWith("nothing_withdrawn")));
+  EXPECT_EQ(current().size(), 2U);
+  EXPECT_EQ(send("POST", "AllergyIntolerance", latex("{'reference':'Patient?identifier=urn:mrn|99'}" + in_error)), "202 not_member");
+}
+
+TEST_F(SendersNamesTest, ARefusedWithdrawalLeavesNoFileBehind) {
+  const std::string entries = "[{'resource':" + document("'url':'Binary/b'", ",'docStatus':'entered-in-error'") +
+                              "},{'resource':" + binary(noras_cda(), ",'id':'b'") + "}]";
+  EXPECT_EQ(send("POST", "", "{'resourceType':'Bundle','type':'batch','entry':" + entries + "}"), "200");
+  EXPECT_THAT(current(), ElementsAre());
+}
+
+TEST_F(SendersNamesTest, AnIdentifierOrAPutNamesWhatIsWithdrawn) {
   const std::string numbered = ",'identifier':[{'system':'urn:allergies','value':'18'}]";
-  EXPECT_EQ(post(numbered), "201 written");
-  EXPECT_EQ(post(numbered + in_error), "200 written");
+  EXPECT_EQ(post_latex(numbered), "201 written");
+  http.headers["if-none-exist"] = "identifier=urn:allergies|18";
+  EXPECT_EQ(post_latex(numbered + in_error), "422 refused");
+  http.headers.clear();
+  EXPECT_EQ(post_latex(numbered + in_error), "200 written");
   EXPECT_EQ(charted(), "");
   EXPECT_EQ(send("PUT", "AllergyIntolerance/19", latex(to_nora + in_error)), "201 written");
 }

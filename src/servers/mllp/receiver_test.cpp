@@ -199,6 +199,47 @@ TEST_F(MllpReceiverTest, AResultsNumberCountsOnlyWithItsNamespace) {
   EXPECT_EQ(charted(clinical::Section::results), "");
 }
 
+TEST_F(MllpReceiverTest, APrescriptionLeavesTheWrongChartWithItsChangesAndDoses) {
+  const auto order = [](const std::string& control, const std::string& time, const std::string& dose) {
+    return "ORC|" + control + "|44^PHARM|||||||" + time + "\rRXE||^Digoxin|" + dose + "||mg";
+  };
+  const std::string first = order("NW", "202403010815", "0.25");
+  EXPECT_EQ(send("RDE^O11", first), "AA stored");
+  EXPECT_EQ(send("RDE^O11", order("XO", "202403030900", "0.125")), "AA stored");
+  EXPECT_EQ(send("RAS^O17", order("RE", "202403010815", "0.125") + "\rRXA|0|1|202403040800||^Digoxin|0.125|mg"), "AA stored");
+  pid = "99^^^H1^MR||Dahl^Per||19400102";
+  EXPECT_EQ(send("RDE^O11", order("CA", "202403010815", "0.25")), "AA not_member");
+  EXPECT_EQ(send("RDE^O11", replaced(first, "Digoxin", "Lithium")), "AA not_member");
+  EXPECT_EQ(send("RDE^O11", order("NW", "202403011400", "0.25")), "AA not_member number_reused");
+  EXPECT_EQ(current().size(), 3U);
+  EXPECT_EQ(send("RDE^O11", first), "AA not_member moved");
+  EXPECT_THAT(current(), ElementsAre());
+}
+
+TEST_F(MllpReceiverTest, AVaccinationMovesByItsNumberAndDay) {
+  const std::string given = "ORC|RE||V7\rRXA|0|1|20240301||141^Influenza^CVX|0.5|mL\rOBX|1|CE|64994-7^Funding^LN||V01||||||F";
+  const std::string unnumbered = replaced(given, "V7", "9999");
+  for (const std::string& one : {given, unnumbered}) EXPECT_EQ(send("VXU^V04", one), "AA stored");
+  pid = "99^^^H1^MR||Dahl^Per||19400102";
+  EXPECT_EQ(send("VXU^V04", unnumbered), "AA not_member");
+  EXPECT_EQ(send("VXU^V04", given), "AA not_member moved");
+  EXPECT_EQ(current().size(), 1U);
+}
+
+TEST_F(MllpReceiverTest, APrescriptionThatCannotLeaveAloneIsRefused) {
+  const std::string order = "ORC|NW|44|||||||202403010815\rRXO|^Digoxin|0.25||mg";
+  EXPECT_EQ(send("ORM^O01", "AL1|1||Latex\r" + order), "AA stored");
+  pid = "99^^^H1^MR||Dahl^Per||19400102";
+  EXPECT_EQ(send("ORM^O01", order), "AE move_not_followed");
+  EXPECT_EQ(charted(), "Latex");
+}
+
+TEST_F(MllpReceiverTest, AMisspeltSegmentIsStoredAsUnread) {
+  EXPECT_EQ(send("ADT^A08", "NK1|1|Vik^Per\rZPI|1"), "AA nothing_clinical");
+  EXPECT_EQ(send("ADT^A08", "ALI|1||Latex"), "AA stored");
+  EXPECT_THAT(journal_of("hl7v2:EHR@H1"), ElementsAre(testing::StartsWith("partly_unread")));
+}
+
 TEST_F(MllpReceiverTest, ADocumentsNumberCountsOnlyWithItsNamespace) {
   EXPECT_EQ(send("MDM^T02", letter("D1^WARD", "ED|||^text^XML^Base64^" + noras_cda())), "AA stored");
   EXPECT_EQ(send("MDM^T02", letter("D1^RAD", "TX|||Normal")), "AA stored");

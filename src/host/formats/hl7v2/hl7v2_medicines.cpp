@@ -8,14 +8,6 @@
 namespace caduceus::formats::v2 {
 namespace {
 
-// A request to stop or hold counts at once, but the answer that it cannot be done (UC, UD, UH) does not.
-std::string prescription_status(const Segment& orc) {
-  return clinical::first_of(
-      {translated(orc[1].code(), {{"CA OC CR UA", "cancelled"}, {"DC OD DR RP RU RQ", "stopped"}, {"HD OH HR", "on-hold"}}),
-       translated(orc[5].code(), {{"CA", "cancelled"}, {"DC RP", "stopped"}, {"HD", "on-hold"}, {"CM", "completed"}}),
-       translated(orc[1].code(), {{"NW OK XO XX XR RO RL OE OR RE SC RF AF OF FU UC UD UH PA CH", "active"}}, "unknown")});
-}
-
 // An order that another one replaces has that as its reason, so that a chart sees no conflict between the two.
 Json status_reason(const Translation& to, const Segment& orc) {
   const bool is_replaced = clinical::is_among(orc[1].code(), {"RP", "RU", "RQ"}) || orc[5].code() == "RP";
@@ -369,6 +361,14 @@ void translate_supplies(Translation& to, Segments order, const SuppliedOrder& su
 }
 
 }  // namespace
+
+// A request to stop or hold counts at once, but the answer that it cannot be done (UC, UD, UH) does not.
+std::string prescription_status(const Segment& orc) {
+  return clinical::first_of(
+      {translated(orc[1].code(), {{"CA OC CR UA", "cancelled"}, {"DC OD DR RP RU RQ", "stopped"}, {"HD OH HR", "on-hold"}}),
+       translated(orc[5].code(), {{"CA", "cancelled"}, {"DC RP", "stopped"}, {"HD", "on-hold"}, {"CM", "completed"}}),
+       translated(orc[1].code(), {{"NW OK XO XX XR RO RL OE OR RE SC RF AF OF FU UC UD UH PA CH", "active"}}, "unknown")});
+}
 
 void translate_medicines(Translation& to, Segments order) {
   const std::string status = prescription_status(first_named(order, "ORC"));

@@ -70,6 +70,9 @@ struct Translation {
 // Returns an Identifier that counts within one hospital, and only with this issuer.
 [[nodiscard]] Json issued_identifier(const std::string& value, const std::string& issuer);
 
+// Returns the status of the MedicationRequest that an ORC describes.
+[[nodiscard]] std::string prescription_status(const Segment& orc);
+
 // Translates PV1 and PV2, and sets Translation::visit.
 void translate_visit(Translation& to, Segments all);
 // Translates the first segment if it is an allergy, a diagnosis, a problem or a procedure.
