@@ -129,6 +129,12 @@ export const fixedFaults: Record<string, string> = {
   "A front desk's code does not return the records to keys that a thief has replaced.": `join; firstCard; feed; thiefReplacesKeys;
     feed`,
 
+  // The hospitals' systems
+  "A prescription that is sent again for the right patient leaves the wrong patient's chart.": 'join; feed via=hl7 kind=medicine; refile',
+  'An imported order gets the medicine of its own bundle.': 'join; import kind=medicine; import kind=medicine',
+  'A withdrawal or a stop that is posted under a short id ends its entry, and one under another id is refused.': `join;
+    feed via=post kind=allergy; feedStrayWithdrawal; feedWithdrawal; feed via=post kind=problem; feedStop`,
+
   // Missing care
   'A hospital is not up to date until it has imported what it did in an emergency before the patient added it.': `join; firstCard;
     emergency by=staff-h4; feedWithoutNumber at=h4; addHospital at=h4 how=desk; sendAgain how=import`,

@@ -41,9 +41,8 @@ async function transmit(family: Family, message: Message): Promise<Acknowledgeme
 /** Sends a record of a patient whom the node knows by their number. */
 async function report(family: Family, record: MedicalRecord) {
   const acknowledgement = await transmit(family, messageOf(family, record));
-  if (acknowledgement.outcome === 'stored') await noteStored(family, record);
-  // A sender whose withdrawal the node cannot follow has to be told so.
-  else if (record.author !== 'post' || record.role !== 'withdrawal') throw new Refused(acknowledgement);
+  if (acknowledgement.outcome !== 'stored') throw new Refused(acknowledgement);
+  await noteStored(family, record);
 }
 
 /** Sends a record under a number that the node does not know. */
@@ -272,7 +271,8 @@ export const feedEvents: Events = {
         family,
         person,
         'stop',
-        ({ kind }, via) => (via === 'put' && kind === 'problem') || ((via === 'put' || via === 'hl7') && kind === 'medicine'),
+        ({ kind }, via) =>
+          ((via === 'put' || via === 'post') && kind === 'problem') || ((via === 'put' || via === 'hl7') && kind === 'medicine'),
       ),
   },
   feedWithdrawal: {
@@ -284,5 +284,20 @@ export const feedEvents: Events = {
         'withdrawal',
         ({ kind }, via) => via === 'put' || via === 'post' || (via === 'hl7' && kind === 'result'),
       ),
+  },
+  // The sender posts a withdrawal under an id that it has never sent, and has to be told that the entry stays.
+  feedStrayWithdrawal: {
+    weight: 0.5,
+    choices: (family, person) =>
+      changeableFacts(family, person)
+        .filter((fact) => entryOf(fact).author === 'post')
+        .map((fact) =>
+          choice({ fact: fact.id }, async () => {
+            const record: MedicalRecord = { ...entryOf(fact), role: 'withdrawal' };
+            const answer = await transmit(family, { ...messageOf(family, record), key: `stray-${family.step}` });
+            const isDone = answer.outcome === 'stored' || answer.outcome === 'repeat';
+            family.expectRefusal({ ...answer, isDone }, `a withdrawal of ${describe(entryOf(fact))} under another id was acknowledged`);
+          }),
+        ),
   },
 };
