@@ -129,6 +129,12 @@ export const fixedFaults: Record<string, string> = {
   "A front desk's code does not return the records to keys that a thief has replaced.": `join; firstCard; feed; thiefReplacesKeys;
     feed`,
 
+  // The hospitals' systems
+  "A prescription that is sent again for the right patient leaves the wrong patient's chart.": 'join; feed via=hl7 kind=medicine; refile',
+  'An imported order gets the medicine of its own bundle.': 'join; import kind=medicine; import kind=medicine',
+  'A withdrawal or a stop that is posted under a short id ends its entry, and one under another id is refused.': `join;
+    feed via=post kind=allergy; feedStrayWithdrawal; feedWithdrawal; feed via=post kind=problem; feedStop`,
+
   // Missing care
   'A hospital is not up to date while the patient has no number there, nor until it has sent again what it dropped.': `join;
     addHospital at=h2 how=app; feedWithoutNumber at=h2; register at=h2; sendAgain how=import`,
