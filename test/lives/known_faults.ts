@@ -1,7 +1,7 @@
 // The one list of faults that the lives meet and that are not fixed yet. Whoever fixes a fault deletes its entry.
 // An entry recognises its fault as narrowly as it can, so that it hides no other. Its example has to go on failing (--examples).
 import type { Step } from './steps.ts';
-import { entryOf, type Hospital, type MedicalRecord, type Truth } from './truth.ts';
+import type { MedicalRecord, Truth } from './truth.ts';
 import type { Rule, Violation } from './violation.ts';
 
 /** A violation, with the step after which it appeared and all steps up to that one. */
@@ -34,45 +34,8 @@ const after =
   ({ step, what }) =>
     step.event === event && words.test(what);
 
-/** A reader who has once been allowed a word is shown it again without a right. Any other reader learns it. */
-const disclosure = (pattern: Pattern) => ({ leak: pattern, 'still shown': pattern });
-
-const hasPostedWithdrawal = ({ fact }: MedicalRecord) =>
-  fact.records.some(({ role, author }) => role === 'withdrawal' && author === 'post');
-
-const importedMedicines = (truth: Truth, at?: Hospital) =>
-  truth.facts.filter((fact) => fact.kind === 'medicine' && entryOf(fact).author === 'import' && entryOf(fact).hospital === at);
-const sharesProduct = about(
-  ({ fact, hospital }, { truth }) => importedMedicines(truth, hospital).length > 1 && importedMedicines(truth, hospital).includes(fact),
-);
 
 export const knownFaults: KnownFault[] = [
-  // The hospitals' systems
-  {
-    id: 'misfiled-prescription',
-    what: "A prescription that is sent again for the right patient stays in the wrong patient's chart.",
-    patterns: { 'looks current': about(({ role, author, fact }) => role === 'withdrawal' && author === 'hl7' && fact.kind === 'medicine') },
-    example: 'join; feed via=hl7 kind=medicine; refile',
-  },
-  {
-    id: 'import-shares-product',
-    what: 'An imported order gets the medicine of an earlier bundle that has used the same address for another one.',
-    patterns: { missing: sharesProduct, 'shown twice': sharesProduct, ...disclosure(sharesProduct) },
-    follow: ({ record, truth }) => {
-      for (const fact of importedMedicines(truth, record?.hospital)) fact.isDoubtful = true;
-    },
-    example: 'join; import kind=medicine; import kind=medicine',
-  },
-  {
-    id: 'short-id-withdrawal',
-    what: 'A withdrawal that is posted under a short id is acknowledged, and withdraws nothing.',
-    patterns: {
-      'looks current': about(({ role, author }) => role === 'withdrawal' && author === 'post'),
-      ...disclosure(about(hasPostedWithdrawal)),
-    },
-    example: 'join; feed via=post kind=allergy; feedWithdrawal',
-  },
-
   // The apps
   {
     id: 'file-replaces-entry',
