@@ -34,7 +34,6 @@ const after =
   ({ step, what }) =>
     step.event === event && words.test(what);
 
-
 export const knownFaults: KnownFault[] = [
   // The apps
   {

@@ -6,7 +6,6 @@
 
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
-#include "host/fhir/json_edit.h"
 #include "host/fhir/json_text.h"
 
 namespace caduceus::fhir {
@@ -51,13 +50,13 @@ std::string absolute(std::string_view reference, std::string_view from) {
 }
 
 std::string meaning_of(std::string_view resource) {
-  static constexpr auto names = std::to_array<std::string_view>(
-      {"identifier", "code", "form", "ingredient", "contained", "name", "practitioner", "deviceName", "type", "udiCarrier"});
+  static constexpr auto names = std::to_array<std::string_view>({"resourceType", "identifier", "code", "form", "ingredient", "contained",
+                                                                 "name", "practitioner", "deviceName", "type", "udiCarrier"});
   nlohmann::json all = nlohmann::json::object();
   for (const Member& one : members_named(resource, names).value_or(std::vector<Member>()))
     all[std::string(one.name)] = parse_json(one.value);
   // A person who has a new name is the same person, but a medicine with a new name may be another one.
-  if (is_medicine_type(text_member(resource, "resourceType"))) all.erase("identifier");
+  if (const auto& type = all["resourceType"]; type.is_string() && is_medicine_type(type.get<std::string>())) all.erase("identifier");
   return (all.contains("identifier") ? all["identifier"] : all).dump();
 }
 
