@@ -16,7 +16,7 @@ constexpr std::size_t most_remembered = 4096;  // tokens, and pauses: patients c
 
 // Splits a text into runs of letters and digits, and runs of other bytes.
 std::vector<std::string_view> runs_of(std::string_view text) {
-  const auto is_word = [](unsigned char one) { return std::isalnum(one) != 0; };
+  const auto is_word = [](char one) { return std::isalnum(static_cast<unsigned char>(one)) != 0; };
   std::vector<std::string_view> runs;
   while (!text.empty()) {
     runs.emplace_back(text.begin(), std::ranges::find(text, !is_word(text.front()), is_word));
