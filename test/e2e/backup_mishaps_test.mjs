@@ -101,6 +101,9 @@ async function aBackupPrunesAFullDisk() {
   fillBackupDisk();
   await journalIs('down');
   assert.equal(await pilot.send(), 503);
+  await eventually('the node names the full disk', async () => (await pilot.monitored('/readyz')) === 'disk_full\n');
+  writeFileSync('c.pdf', '%PDF-1.4 A letter');
+  assert.match((await pilot.attempt('nora', 'patient document add c.pdf --hospital h1 --title Letter')).err, /the hospital's disk is full/);
   assert.equal((await backUp('usb/h1')).pruned, 0);
   assert.ok((await backUp()).pruned >= 30);
   await sendResults(1);

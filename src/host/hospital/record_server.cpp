@@ -163,7 +163,7 @@ RecordServer::Figures RecordServer::figures() {
           .backup_bytes = context_->step().get(roles::sealed_backup_bytes, Byte{0}).value_or(0),
           .backup_limit = backups_.limits().bytes,
           .is_current = context_->is_sup_current() && endings_.are_applied(),
-          .has_room = context_->has_room(),
+          .has_room = context_->has_room() && !context_->is_journal_full(),
           .lacks_share = !held && held.error() == Reject::share_missing,
           .retirement_alarms = roles::retirement_alarms(context_->step(), context_->now()),
           .feeds = roles::all_feeds(context_->step()).items,

@@ -1,6 +1,8 @@
 #include "host/store/blob_store.h"
 
 #include <algorithm>
+#include <cerrno>
+#include <system_error>
 
 namespace caduceus::store {
 namespace {
@@ -20,6 +22,11 @@ tl::unexpected<Failure> as_damage(tl::unexpected<Failure> failed) {
 }
 
 bool is_damage(const Failure& why) { return why.reason == name(Reject::record_damaged); }
+
+bool is_disk_full(std::string_view error) {
+  const auto names = [&](int code) { return error.find(std::generic_category().message(code)) != std::string_view::npos; };
+  return names(ENOSPC) || names(EDQUOT) || error.ends_with("is the disk full?");
+}
 
 Result<bool> BlobStore::create_if_absent(const BlobId& id, ByteView bytes) {
   TRY(const auto writer, create(id));

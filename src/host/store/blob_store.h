@@ -83,6 +83,8 @@ class BlobStore {
 // Marks, and recognises, a Failure that concerns the bytes of one blob, and not the whole store.
 [[nodiscard]] tl::unexpected<Failure> as_damage(tl::unexpected<Failure> failed);
 [[nodiscard]] bool is_damage(const Failure& why);
+// Says whether the text of an error names a full disk or a used-up quota. Libraries pass on the system's words, and not its codes.
+[[nodiscard]] bool is_disk_full(std::string_view error);
 
 // Opens a blob as BlobStore::open() does.
 using OpenBlob = std::function<Result<std::unique_ptr<BlobReader>>(const BlobId&)>;

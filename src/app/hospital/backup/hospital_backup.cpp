@@ -397,10 +397,7 @@ class Backup {
   }
 
   // Only the error can tell, since a failed backup has removed what it wrote.
-  [[nodiscard]] static bool lacks_room(const Failure& why) {
-    const auto names = [&](int code) { return why.message.find(std::generic_category().message(code)) != std::string::npos; };
-    return names(ENOSPC) || names(EDQUOT) || why.message.ends_with("is the disk full?");
-  }
+  [[nodiscard]] static bool lacks_room(const Failure& why) { return store::is_disk_full(why.message); }
 
   // Finishes the pruning that an earlier backup has left. The backup goes on without it.
   void prune_to_earlier() {

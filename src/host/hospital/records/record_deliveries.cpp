@@ -156,7 +156,7 @@ void RecordDeliveries::finish(const RecordCall& call, const std::shared_ptr<Arri
   roles::expect_bodies(step, {&whole, 1});
   const auto key = std::make_shared<store::Batch>();
   const auto keep = [this, call, arriving, whole, key](bool is_stored) {
-    if (!is_stored) return give_up(call, arriving, Reject::hospital_busy);
+    if (!is_stored) return give_up(call, arriving, context_.refusal_for_lack_of(Durability::journalled));
     context_.work(
         [this, key, arriving, whole](RecordContext::Worker& /*own*/) -> Checked<roles::AskedHold> {
           TRY_VOID(or_busy(context_.records().keep(*key)));

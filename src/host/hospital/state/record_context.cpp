@@ -30,8 +30,6 @@ void check(const Result<void>& done) {
   if (!done) halt(done.error().message);
 }
 
-Reject refusal_for_lack_of(Durability needs) { return needs == Durability::journalled ? Reject::hospital_busy : Reject::sup_behind; }
-
 // What a delivery was about to make its own, or an order to erase, when the node was killed, or when the blobs' service did not answer,
 // goes as the records open.
 Result<RecordStore> open_records(SealedTables& tables, store::Store& store, store::BlobStore& blobs, SecretKey record_key, Rng& rng) {
@@ -143,6 +141,15 @@ bool RecordContext::has_room() {
   if (std::exchange(had_room_, is_enough) && !is_enough)
     std::clog << "records: less than 1 GiB of the disk is free: no messages or records are accepted until space is freed\n";
   return is_enough;
+}
+
+bool RecordContext::is_journal_full() const {
+  return journal_->attainable() < Durability::journalled && store::is_disk_full(journal_->trouble());
+}
+
+Reject RecordContext::refusal_for_lack_of(Durability needs) const {
+  if (needs != Durability::journalled) return Reject::sup_behind;
+  return is_journal_full() ? Reject::disk_full : Reject::hospital_busy;
 }
 
 Checked<void> RecordContext::require(RecordCall& call, Durability needs) {

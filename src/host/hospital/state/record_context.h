@@ -194,6 +194,9 @@ class RecordContext {
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
   // Says whether the disk takes more. A full one would halt the node, and the hospital's replica of SUP with it.
   [[nodiscard]] bool has_room();
+  [[nodiscard]] bool is_journal_full() const;
+  // Returns what a request is told if its answer cannot be made so durable.
+  [[nodiscard]] Reject refusal_for_lack_of(Durability needs) const;
   void start(Transport& transport);
   // No job begins any more, and nothing is called: what works here may go.
   void stop() { runtime_.stop(); }
