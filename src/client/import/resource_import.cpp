@@ -296,7 +296,7 @@ Result<void> ResourceImport::extend(Part& part, const Scope& scope, Located one)
     for (const std::string& reference : references_in(part.resources[i].entry.resource)) {
       if (!part.references.insert(reference).second) continue;
       TRY(const Items found, resolve(shared_kind, scope, reference));
-      // The last copy counts, but Intake has to see that a name has several medicines.
+      // The last copy counts, except that Intake has to see each different medicine of a name.
       for (const Spool::Item& item : found) {
         TRY(Located shared, load(run_.index, item));
         shared.serial = item.rank;

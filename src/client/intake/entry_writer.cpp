@@ -117,7 +117,7 @@ class EntryWriter {
     Version version{};
     bool is_begun = false;
     std::optional<IntakeOutcome> refusal{};
-    std::vector<std::string> endable{};
+    std::optional<std::vector<std::string>> endable{};  // of an ending with only a short id
   };
 
   [[nodiscard]] IntakeOutcome refused(std::string code, const Failure& why) const {
@@ -157,7 +157,8 @@ class EntryWriter {
       const std::string what = fhir::with_references(
           subject_matter(resource.text), [&](const std::string& reference, bool is_url) { return renamed(i, reference, is_url, 0); });
       if (what.empty()) continue;
-      aliases.push_back(name_of(resource) + " " + to_hex(hash({subjects_.of(i)->digest, as_bytes(what)})));
+      const std::string_view contained = what.find("\"#") == std::string::npos ? "" : fhir::member_json(resource.text, "contained");
+      aliases.push_back(name_of(resource) + " " + to_hex(hash({subjects_.of(i)->digest, as_bytes(what), as_bytes(contained)})));
       plans_[i].version.aliases = {aliases.back()};
       if (is_ending(resource)) endings.push_back(i);
     }
@@ -165,11 +166,23 @@ class EntryWriter {
     for (const std::size_t i : endings) plans_[i].endable = filing_.names_of(plans_[i].version.aliases.front());
   }
 
+  // An import, a PUT or an earlier release has left no alias, so nothing tells whether an ending means what is stored under its id.
+  [[nodiscard]] bool may_miss_its_resource(std::size_t i) {
+    const Plan& plan = plans_[i];
+    if (!plan.endable || !plan.endable->empty() || filing_.known(plan.version.name).digest == plan.version.digest) return false;
+    const std::string own = name_of(entries_.all[i].resource());
+    const Known row = filing_.known(own);
+    return row.state == Known::State::current && row.aliases.items.empty() && row.essence == row.digest &&
+           filing_.is_about(own, plan.version.subject);
+  }
+
   // Without a trusted id, the version that the sender means may be in the chart under another name.
   void refuse_if_nothing_is_withdrawn(std::size_t i) {
     const SentEntry& entry = entries_.all[i];
     const Version& version = plans_[i].version;
-    if (!is_stored(i) || !version.withdraws || version.subject == nullptr || version.subject->has_left) return;
+    if (!is_stored(i) || version.subject == nullptr || version.subject->has_left) return;
+    if (may_miss_its_resource(i)) plans_[i].refusal = nothing_withdrawn(filing_.source().language);
+    if (!version.withdraws) return;
     const Known row = filing_.known(version.name);
     const bool is_ignored =
         entry.action == IntakeAction::create_if_absent && row.state == Known::State::current && row.digest != version.digest;
@@ -244,7 +257,8 @@ class EntryWriter {
       resource.references.assign(references.begin(), references.end());
       for (std::string& one : resource.encounters) one = renamed(i, one, false, depth).value_or(one);
     }
-    if (!versions_.identify(entry, version, plans_[i].endable)) plans_[i].refusal = nothing_withdrawn(filing_.source().language);
+    if (!versions_.identify(entry, version, plans_[i].endable.value_or(clinical::Texts())))
+      plans_[i].refusal = nothing_withdrawn(filing_.source().language);
     resource.id = version.name.substr(resource.type.size() + 1);
     resource.text = R"({"resourceType":")" + resource.type + R"(","id":")" + resource.id + "\"" +
                     fhir::members_without(resource.text, {"resourceType", "id"}) + "}";

@@ -75,8 +75,12 @@ std::optional<SentOrder> sent_medicine(const v2::Translation& message, v2::Segme
   const auto count = [&](std::string_view name) { return std::ranges::count(order, name, &v2::Segment::name); };
   const v2::Segment &orc = order.front(), &rxo = v2::first_named(order, "RXO"), &rxe = v2::first_named(order, "RXE"),
                     &rxd = v2::first_named(order, "RXD"), &rxa = v2::first_named(order, "RXA");
-  const v2::Field number = orc[2].otherwise(orc[3]), product = rxe[2].otherwise(rxo[1]).otherwise(rxd[2]).otherwise(rxa[5]);
-  const bool has_ended = !is_among(v2::prescription_status(orc), {"active", "unknown"}) || rxa[21].code() == "D";
+  // A standing order has one placer's number for all who are vaccinated under it.
+  const v2::Field number = message.type == "VXU" ? orc[3].otherwise(orc[2]) : orc[2].otherwise(orc[3]);
+  const v2::Field product = rxe[2].otherwise(rxo[1]).otherwise(rxd[2]).otherwise(rxa[5]);
+  const bool is_prescription = count("RXA") + count("RXD") == 0;
+  const bool has_ended =
+      !is_among(v2::prescription_status(orc), {"active", "unknown", is_prescription ? "active" : "completed"}) || rxa[21].code() == "D";
   // Vaccination registers give the number 9999 to every dose that was not given.
   const bool has_number = !number.code().empty() && !(message.type == "VXU" && number.code() == "9999");
   if (has_ended || !has_number || product.empty() || count("RXO") > 1 || count("RXE") > 1 || count("OBR") > 0) return std::nullopt;
@@ -88,7 +92,7 @@ std::optional<SentOrder> sent_medicine(const v2::Translation& message, v2::Segme
   return SentOrder{{clinical::joined({"medicine", message.sender, number.code(), what}, "\r")},
                    marks_of(what, time, dose, false),
                    message.other_issuer(number),
-                   count("RXA") + count("RXD") == 0};
+                   is_prescription};
 }
 
 // `head` is what precedes the first order.

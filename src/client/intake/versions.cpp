@@ -304,6 +304,7 @@ IntakeOutcome Versions::take(Version version) {
   const bool moves = is_there && row.record && version.action == IntakeAction::write && !filing_.is_about(name, version.subject);
   const bool keeps_earlier = !is_repeat && would_hide_entries(version);
   version.keeps_earlier = keeps_earlier;
+  const bool ends_dispute = row.is_disputed && !is_old && !version.may_share_name;
   IntakeOutcome outcome = write_labelled(filing_, labels_, std::move(version), is_repeat);
   if (keeps_earlier && outcome.status == Status::written && outcome.code != "label_not_inherited") {
     const Failure why(
@@ -311,7 +312,7 @@ IntakeOutcome Versions::take(Version version) {
     outcome.code = "entries_kept";
     outcome.why = explained(outcome.status, {}, why, language).why;
   }
-  if (row.is_disputed && !is_old && outcome.status != Status::try_again) filing_.set_disputed(name, false);
+  if (ends_dispute && outcome.status != Status::try_again) filing_.set_disputed(name, false);
   return with_move(outcome, moves && outcome.status == Status::written ? Move::moved : Move::none, language);
 }
 

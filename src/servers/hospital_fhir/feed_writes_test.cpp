@@ -130,6 +130,7 @@ TEST_F(SendersNamesTest, APostedMedicineChangesNoOtherOrderAndItsIdThenNeedsAPut
   EXPECT_EQ(transact({order("a", address), addressed("Digoxin")}), "200");
   EXPECT_EQ(transact({order("b", address), addressed("Lithium")}), "200");
   EXPECT_THAT(medicines(), has_both("Digoxin", "Lithium"));
+  EXPECT_EQ(transact({order("a", address), addressed("Digoxin")}), "200");
   for (const std::string& name : {address, std::string("Medication/1")})
     EXPECT_EQ(send("PUT", "MedicationRequest/c", order("c", name)), "422 refused");
   EXPECT_EQ(send("PUT", "Medication/1", medicine("Digoxin")), "200 repeat");
@@ -157,6 +158,25 @@ TEST_F(SendersNamesTest, AShortIdEndsItsResourceEvenIfSomethingElseHasThatId) {
   EXPECT_EQ(transact({medicine("Digoxin"), order("5", "Medication/1", "stopped")}), "200");
   EXPECT_EQ(medicines(), "Lithium");
   EXPECT_EQ(current().size(), 4U);
+}
+
+TEST_F(SendersNamesTest, AnEndingIsAboutItsOwnContainedMedicine) {
+  const auto post = [&](const std::string& text, const std::string& status) {
+    std::string json = order("5", "#1", status);
+    return send("POST", "MedicationRequest", json.insert(json.size() - 1, ",'contained':[" + medicine(text) + "]"));
+  };
+  EXPECT_EQ(post("Digoxin", "active"), "201 written");
+  EXPECT_EQ(post("Lithium", "completed"), "201 written");
+  EXPECT_EQ(medicines(), "Digoxin");
+  EXPECT_EQ(post("Digoxin", "stopped"), "200 written");
+  EXPECT_EQ(medicines(), "");
+}
+
+TEST_F(SendersNamesTest, APostThatMayEndAnImportedOrderIsRefused) {
+  EXPECT_EQ(imported(medicine("Digoxin") + order("77", "Medication/1")), "");
+  EXPECT_EQ(send("POST", "MedicationRequest", order("77", "Medication/1", "stopped")), "422 refused");
+  EXPECT_EQ(send("PUT", "MedicationRequest/77", order("77", "Medication/1", "stopped")), "200 written");
+  EXPECT_EQ(medicines(), "");
 }
 
 TEST_F(SendersNamesTest, TenTimesTheEndingsTakeNoMoreRoundTrips) {

@@ -217,11 +217,12 @@ TEST_F(MllpReceiverTest, APrescriptionLeavesTheWrongChartWithItsChangesAndDoses)
 }
 
 TEST_F(MllpReceiverTest, AVaccinationMovesByItsNumberAndDay) {
-  const std::string given = "ORC|RE||V7\rRXA|0|1|20240301||141^Influenza^CVX|0.5|mL\rOBX|1|CE|64994-7^Funding^LN||V01||||||F";
+  const std::string given = "ORC|RE|FLU|V7||CM\rRXA|0|1|20240301||141^Influenza^CVX|0.5|mL\rOBX|1|CE|64994-7^Funding^LN||V01||||||F";
   const std::string unnumbered = replaced(given, "V7", "9999");
   for (const std::string& one : {given, unnumbered}) EXPECT_EQ(send("VXU^V04", one), "AA stored");
   pid = "99^^^H1^MR||Dahl^Per||19400102";
   EXPECT_EQ(send("VXU^V04", unnumbered), "AA not_member");
+  EXPECT_EQ(send("VXU^V04", replaced(given, "V7", "V8")), "AA not_member");
   EXPECT_EQ(send("VXU^V04", given), "AA not_member moved");
   EXPECT_EQ(current().size(), 1U);
 }
