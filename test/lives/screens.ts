@@ -14,8 +14,11 @@ function chartLines(screen: string, summary: ChartSummary) {
 async function patientLines(family: Family, person: Person) {
   const app = family.app(person);
   await app.do('patient sync', {});
+  // New keys end the copy of a record that is erased, or is about to be.
+  const hidden = family.truth.recordsOf(person).filter((record) => family.truth.isErased(record));
+  const isHidden = (htxm: string) => hidden.some((record) => family.filed.get(record)?.htxm === htxm);
   const records = (await app.do('patient records', { offline: true })).records.filter(
-    ({ doctor, state }) => !/\bdesk\b/.test(doctor) && state !== 'erased',
+    ({ doctor, state, htxm }) => !/\bdesk\b/.test(doctor) && state !== 'erased' && !isHidden(htxm),
   );
   const { accesses, disputes, bars } = await app.do('patient accesses', {});
   // The title of a record that is gone ends with the keys.
@@ -59,7 +62,7 @@ async function staffLines(family: Family, person: Person, at: Hospital) {
       line(`the emergencies of ${at}`, doctor, state, disputed),
     ),
     ...(await officer.do('hospital orders', {})).orders
-      .filter(({ patient: about, kind }) => about === patient && kind === 'erasure')
+      .filter((order) => isOwn(order) && order.kind === 'erasure')
       .map(({ state, title }) => line(`the erasures of ${at}`, state, title)),
     ...reports
       .flatMap((list) => list.reports.filter(isOwn))

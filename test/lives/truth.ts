@@ -42,6 +42,8 @@ export interface Person {
   app: 'none' | 'open' | 'closed';
   /** Counts the person's sets of keys. A device with earlier keys learns nothing more. */
   keys: number;
+  /** The days on which the keys have ordered their own replacement. A hospital allows that three times a day. */
+  replacedKeysOn?: number[];
   /** The step at which a front desk last restored access, which ends what only the earlier app knew. */
   restoredAt?: number;
   /** The day from which the parent who holds the app no longer acts for the child. */

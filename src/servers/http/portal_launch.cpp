@@ -151,7 +151,9 @@ void PortalLaunch::come_back(const HouseAskerPointer& asker, const HttpRequest& 
   const std::string code = request.argument("code").value_or("");
   if (code.empty()) {
     const std::string error = request.argument("error").value_or("code");
-    return refuse_arrival(*asker, provider_refusal(error, request.argument("error_description").value_or("")));
+    std::string description = request.argument("error_description").value_or("");
+    std::ranges::replace(description, '+', ' ');  // Providers encode the query as a form.
+    return refuse_arrival(*asker, provider_refusal(error, description));
   }
   const bool is_posted = post(asker, [this, asker, flow = *flow, code, iss = request.argument("iss")] {
     const auto result = settings_.provider->finish(flow->attempt, code, iss);

@@ -81,6 +81,7 @@ async function signOutOthers(family: Family, person: Person, from: 'phone' | 'co
   const code = from === 'code' ? await recoveryCode(family, person) : {};
   takeKeys(family, person, (await family.app(person, device).do('patient replace-keys', { old, ...code })).identity, device);
   endRights(family, person, 'ended');
+  person.replacedKeysOn = [...(person.replacedKeysOn ?? []), family.truth.day];
 }
 
 async function printCard(family: Family, person: Person, at: Hospital) {
@@ -115,6 +116,11 @@ function careBeforeLink(family: Family, person: Person, at: Hospital): Link['car
 /** A change of keys needs every member, since one that is down would go on serving the old keys. */
 const canChangeKeys = (family: Family, person: Person) => person.home && !family.truth.down && isSettled(person) && !person.mistakenCarerAt;
 const hasMovedAll = (person: Person) => [...person.links.keys()].every((hospital) => hasMoved(person, hospital));
+const canSignOutOthers = (family: Family, person: Person) =>
+  canChangeKeys(family, person) &&
+  canUseApp(family.truth, person) &&
+  hasMovedAll(person) &&
+  person.replacedKeysOn?.at(-3) !== family.truth.day;
 const linksOf = (family: Family, person: Person) =>
   hospitalsOf(family.truth, person).map((at) => [at, person.links.get(at) as Link] as const);
 
@@ -231,7 +237,7 @@ export const identityEvents: Events = {
     weight: 1,
     choices: (family, person) =>
       (['phone', 'code'] as const)
-        .filter(() => canChangeKeys(family, person) && canUseApp(family.truth, person) && hasMovedAll(person))
+        .filter(() => canSignOutOthers(family, person))
         .map((from) => choice({ from }, () => signOutOthers(family, person, from))),
   },
   // The patient has lost both the phone and the recovery code, or changes from a printed card to a phone.
@@ -246,7 +252,7 @@ export const identityEvents: Events = {
   thiefReplacesKeys: {
     weight: 0.3,
     choices: (family, person) =>
-      when(canChangeKeys(family, person) && canUseApp(family.truth, person) && hasMovedAll(person), () => [
+      when(canSignOutOthers(family, person), () => [
         choice({}, async () => {
           const phone = family.app(person).folder;
           await signOutOthers(family, person, 'phone');

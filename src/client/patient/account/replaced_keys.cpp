@@ -105,7 +105,8 @@ Message sentence_of_ending(roles::AfterNewKeys ending, const std::string& reader
     case leaving_ends: return Message("Your choice to remove a hospital or close your account is cancelled. You can make it again."_t);
     case requests_end: return Message("Your doctors have to scan your code again, and repeat any open request."_t);
     case notifications_end: return Message("Notifications have to be turned on again."_t);
-    case numbers_end: return Message("Your records get new numbers."_t);
+    case numbers_end:
+      return Message("Your records get new numbers. You lose your copy of any record that a hospital has erased, or is about to erase."_t);
   }
   return {};
 }
