@@ -58,9 +58,10 @@ async function staffLines(family: Family, person: Person, at: Hospital) {
     ...entries.flatMap(({ doctor, kind, record_details = [] }) =>
       record_details.map(({ title, erased }) => line(`the log of ${at}`, doctor, kind, title, erased)),
     ),
-    ...(await officer.do('hospital emergencies', { patient })).emergencies.map(({ doctor, state, disputed }) =>
-      line(`the emergencies of ${at}`, doctor, state, disputed),
-    ),
+    // An unlock asks whichever holders of a share answer first, so chance decides whether a hospital that gave no record knows of it.
+    ...(await officer.do('hospital emergencies', { patient })).emergencies
+      .filter(({ records_here, doctor_hospital }) => records_here > 0 || doctor_hospital.includes(at))
+      .map(({ doctor, state, disputed }) => line(`the emergencies of ${at}`, doctor, state, disputed)),
     ...(await officer.do('hospital orders', {})).orders
       .filter((order) => isOwn(order) && order.kind === 'erasure')
       .map(({ state, title }) => line(`the erasures of ${at}`, state, title)),
@@ -90,7 +91,7 @@ function neutral({ truth, index }: Family, text: string) {
     .replaceAll(/Qz[a-z]{10}/g, (word) => places.get(word) ?? 'marker')
     .replaceAll(truth.people[0]?.name.split(' ')[1] ?? '', 'Surname')
     .replaceAll(new RegExp(`\\b(staff|locum|archive)-${index}\\b`, 'g'), '$1')
-    .replaceAll(/\bh\d:\d+\.\d+|\b\d\d:\d\d(:\d\d)?/g, '#');
+    .replaceAll(/(\bh\d:|(?<=withdrawal of ))\d+\.\d+|\b\d\d:\d\d(:\d\d)?/g, '#');
 }
 
 /** REQUIRES: every hospital is running. */
