@@ -267,7 +267,8 @@ TEST(interop, a_short_course_that_is_active_on_its_last_day_may_have_ended) {
     return lines_of_files({with_text(sample_file("later-list.2.xml"), R"(<low value="20230101"/></effectiveTime>)",
                                      "<low value='" + start + "'/><high value='20240201'/></effectiveTime>" + active)});
   };
-  EXPECT_THAT(from("20240125"), ElementsAre(line_like("medicines: Apixaban", "may have ended")));
+  for (const char* const start : {"20240125", "20240201"})
+    EXPECT_THAT(from(start), ElementsAre(line_like("medicines: Apixaban", "may have ended")));
   EXPECT_THAT(from("20230101"), ElementsAre(AllOf(line_like("medicines: Apixaban"), Not(HasSubstr("may have ended")))));
 }
 

@@ -111,9 +111,7 @@ bool MedicineHistory::have_one_sender(const MedicineEvent& one, const MedicineEv
 
 // A short course ends only what repeats it, because the patient may take the same product for the long term.
 Verdict MedicineHistory::verdict_of_course(const MedicineEvent& use, const MedicineEvent& course) const {
-  // A sender renews its own course on the last day, whereas another sender may then only be repeating it.
-  const bool began_in_time = have_one_sender(use, course) ? use.began < course.ended : use.began <= course.ended;
-  const bool repeats = !is_prescription(at(use.entry)) && use.since >= course.began && began_in_time;
+  const bool repeats = !is_prescription(at(use.entry)) && use.since >= course.began && use.began < course.ended;
   if (repeats) return use.mentioned <= course.ended ? Verdict::ends : Verdict::doubt;
   return !is_prescription(at(course.entry)) && use.mentioned < course.ended ? Verdict::doubt : Verdict::nothing;
 }

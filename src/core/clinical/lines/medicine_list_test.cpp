@@ -228,15 +228,6 @@ TEST(medicine_list, a_finished_course_ends_its_dispense_and_no_long_term_order) 
   EXPECT_THAT(medicines_of({course, {ordered("1", "Prednisolone", 300), "h2"}}), ElementsAre("medicines: Prednisolone"));
 }
 
-TEST(medicine_list, another_senders_item_from_the_last_day_of_a_course_has_a_conflict) {
-  const std::string period = "'effectivePeriod':{'start':'" + ago(37) + "','end':'" + ago(30) + "'}";
-  const Written course = product("Statement", "1", "Ciprofloxacin", "'status':'completed','dateAsserted':'" + ago(2) + "'," + period);
-  EXPECT_THAT(medicines_of({course, {item("1", "Ciprofloxacin", 30, 30), "h2"}}),
-              ElementsAre(AllOf(StartsWith("medicines: Ciprofloxacin"), HasSubstr("Conflict"))));
-  EXPECT_THAT(medicines_of({course, item("1", "Ciprofloxacin", 30, 30)}), ElementsAre("medicines: Ciprofloxacin"));
-  EXPECT_THAT(medicines_of({course, {item("1", "Ciprofloxacin", 29, 29), "h2"}}), ElementsAre("medicines: Ciprofloxacin"));
-}
-
 TEST(medicine_list, a_pause_heads_older_orders_until_a_new_one) {
   const Written order = ordered("1", "Metformin", 300);
   const Written pause{product("Statement", "1", "Metformin", "'status':'on-hold','dateAsserted':'" + ago(9) + "'"), "h2"};

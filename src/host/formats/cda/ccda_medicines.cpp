@@ -35,9 +35,10 @@ bool is_own_end(const std::string& start, const std::string& end, const std::str
   return end != start && end.substr(0, 10) != written.substr(0, 10);
 }
 
-bool is_short_course(const std::string& start, const std::string& end) {
+// An end that repeats an earlier start is filled in, but what is ordered on the document's day may be meant for that day alone.
+bool is_short_course(const std::string& start, const std::string& end, const std::string& written) {
   const auto from = clinical::seconds_of(start), to = clinical::seconds_of(end);
-  return from && to && *from < *to && *to - *from <= 31 * clinical::one_day;
+  return from && to && (*from < *to || start.substr(0, 10) == written.substr(0, 10)) && *to - *from <= 31 * clinical::one_day;
 }
 
 }  // namespace
@@ -87,7 +88,7 @@ void SectionReader::read_medicine(Node activity, const Setting& setting) {
   // An end that the same document contradicts must not take the medicine off the list.
   medicine["effectivePeriod"] = {{"start", time_of(course)}, {"end", status == "unknown" && is_over(end) ? "" : end}};
   // Some systems end every medicine on the day of the export, but a short course probably does end then. The chart warns of such a period.
-  if (status == "unknown" && is_over(end) && is_short_course(time_of(course), end))
+  if (status == "unknown" && is_over(end) && is_short_course(time_of(course), end, document_.date()))
     medicine["extension"].push_back({{"url", "caduceus:doubted-period"}, {"valuePeriod", {{"start", time_of(course)}, {"end", end}}}});
   // What was taken at admission or given on the ward may have the id of the long-term prescription, and must not end it.
   if (listing_ == Listing::medicines || (listing_ == Listing::none && !setting.is_of_procedure))
