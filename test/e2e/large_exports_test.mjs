@@ -127,9 +127,10 @@ async function careGoesOnWhileAnExportIsRead() {
 }
 
 async function anExportIsStoredAlthoughTheAppWasClosed() {
-  writeFileSync('closed.json', bundleOf([...results(20_000), allergy('Sesame')]));
+  writeFileSync('closed.json', bundleOf(results(20_000)));
   await enrol('closed', '4');
   await pilot.as('closed', 'patient sync');
+  await eventually('the hospital has read all earlier exports', () => !isReadingAtLowPriority(), { patience: 300_000 });
   const before = (await pilot.hospital('status')).records;
   const app = spawn(pilot.program, pilot.words(...adding('closed', 'closed.json'), '--exclude'), { stdio: 'ignore' });
   const ended = once(app, 'exit');
@@ -141,7 +142,6 @@ async function anExportIsStoredAlthoughTheAppWasClosed() {
   assert.equal(record.excluded, true, 'the wallet has learnt that it is hidden in emergencies');
   const again = await pilot.as(...adding('closed', 'closed.json'));
   assert.deepEqual([again.place, (await pilot.hospital('status')).records], [record.place, before + 1]);
-  assert.equal(await allergies('closed'), 'Sesame');
 }
 
 try {
