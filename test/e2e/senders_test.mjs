@@ -53,7 +53,8 @@ await runAndReset(net, async () => {
   await net.up();
   await patient('visit', '--hospital', 'h1');
   await patient('notify', '--email', 'someone@home.example');
-  await eventually('status names the refusal', async () => /notifications.*answered 550: 5\.1\.1 .*is unknown/.test(await warnings()));
+  await eventually('the log names the refusal', () => /notification.*answered 550: 5\.1\.1 .*is unknown/.test(net.daemon('h1').errors));
+  assert.doesNotMatch(await warnings(), /notifications/, "a patient's wrong address is no fault of the mail server");
   assert.match(commands[0], /^EHLO \S+\.\S+$/);
 
   const apple = await refusedBrowser(403, 0, 'BadJwtToken');
@@ -65,7 +66,7 @@ await runAndReset(net, async () => {
   const [slow, brief] = [await refusedBrowser(429, 3600), await refusedBrowser(406, 1)];
   await patient('notify', '--test');
   await eventually('406 is retried twice', () => brief.attempts >= 3);
-  assert.deepEqual([slow.attempts, tokens.size, mailAttempts(), await failures(smtp)], [1, 1, 1, 1]);
+  assert.deepEqual([slow.attempts, tokens.size, mailAttempts(), await failures(smtp)], [1, 1, 1, 0]);
   assert.ok((await failures(push.origin)) > 0);
   brief.answer = undefined;
 

@@ -170,7 +170,9 @@ NotificationSender::Sent NotificationSender::attempt(const roles::QueuedNotifica
   if (const auto allowed = offer_.allows(notification.to); !allowed) return {SendOutcome::refused, std::string(explain(allowed.error()))};
   Sent sent = attempt_unless_paused(notification);
   const roles::NotificationChannel& to = notification.to;
-  if (sent.outcome != SendOutcome::gone) health_.count(to.push ? *offer_.service_of(to.address.value) : config_.smtp, sent.trouble);
+  // An ended subscription or an unknown mailbox is no fault of the service.
+  const bool is_wrong_address = sent.outcome == (to.push ? SendOutcome::gone : SendOutcome::refused);
+  if (!is_wrong_address) health_.count(to.push ? *offer_.service_of(to.address.value) : config_.smtp, sent.trouble);
   return sent;
 }
 
