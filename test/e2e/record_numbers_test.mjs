@@ -163,6 +163,21 @@ async function atTheConsole(browser) {
   assert.deepEqual(wrong, []);
 }
 
+async function expectAdviceInTheApp(clerk, wallet) {
+  const serve = ['patient', 'serve', '--dir', net.path(wallet), '--port', String(net.port + 44), '--json'];
+  await net.daemon(wallet).start(net.program, [...serve, ...net.words]);
+  try {
+    const owner = await clerk.another(net.linkOf(wallet));
+    await owner.sees(/Test results and letters from .+ cannot reach you yet/);
+    await owner.follow('Scan the code');
+    await owner.sees('Your hospitals');
+    await owner.sees('Ask its front desk for a code with your medical record number.');
+    await owner.page.close();
+  } finally {
+    await net.daemon(wallet).stop();
+  }
+}
+
 /** The patient adds the hospital in the app after an emergency there, so it has neither their name nor a record. */
 async function namingAnEmergencyPatient(kim, look) {
   const { identity } = await app('eve', 'start', (await net.of('h2', 'hospital', 'invite', '--role', 'patient')).invitation);
@@ -170,6 +185,7 @@ async function namingAnEmergencyPatient(kim, look) {
   await eventually('the card is active', async () => !(await app('eve', 'sync')).locks_pending, { patience: 60_000 });
   await net.of('dr-lee', 'doctor', 'emergency', 'open', '--card', net.path('eve.card'), '--reason', 'unconscious', ...net.withPin);
   await app('eve', 'visit', '--hospital', 'h1');
+  await expectAdviceInTheApp(kim, 'eve');
 
   await kim.go('today');
   await kim.sees('Ask your privacy officer which doctor used emergency access');

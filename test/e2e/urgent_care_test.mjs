@@ -369,6 +369,8 @@ async function aLinkWithoutANumberIsAGap() {
   await app(selma, 'link', '--hospital', 'h4');
   const ownSource = async (...options) => sourceOf(await app(selma, 'summary', ...options), 'h4');
   assert.equal((await ownSource('--offline')).state, 'partial');
+  const withoutNumber = async () => (await app(selma, 'status', '--offline')).without_number;
+  assert.deepEqual(await withoutNumber(), ['h4']);
   await net.untilIndexIsWritten(selma);
   assert.equal(await net.sendHl7('h4', 'ADT^A08', selma, ...anaphylaxis), 'AA not_member');
   await consent(net, garcia, selma.wallet, { options: ['--follow'] });
@@ -380,6 +382,7 @@ async function aLinkWithoutANumberIsAGap() {
   // The front desk's code connects the systems, but does not bring back what was discarded.
   await net.addHospital(selma, 'h4');
   assert.deepEqual([(await listed()).needs_number, (await ownSource()).reason], [false, 'removed']);
+  assert.deepEqual(await withoutNumber(), []);
   await expectGapUntilImport(selma, 'h4');
   await soon("the patient's chart is up to date", async () => {
     await app(selma, 'sync');

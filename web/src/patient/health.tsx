@@ -10,6 +10,7 @@ import { say } from "../words/health.ts";
 import { say as sayLater } from "../words/later_records.ts";
 import { say as sayPatient } from "../words/patient.ts";
 import { Menu, MenuLink, Section } from "./menu.tsx";
+import { MissingNumbers } from "./missing_numbers.tsx";
 import { described, recordAddress, useChart, useReport } from "./operations.ts";
 import { NamedRecords, RecordList } from "./record_list.tsx";
 import { NoRecords, RecordsByYear, useQuery } from "./records.tsx";
@@ -76,6 +77,7 @@ function Overview() {
       <Troubles of={{ error: error || recent.error }} />
       {chart && <Warnings of={chart.patient.warnings} />}
       {chart && <SourceAlert of={chart} />}
+      <MissingNumbers />
       <Menu>
         {topics.map((topic) => (
           <TopicLink key={topic} topic={topic} chart={chart} />

@@ -9,6 +9,7 @@ import { AccessCard, Completeness, isAlarm, sentenceOf, whenAndWhere } from "./a
 import { EarlierGaps, useHasEarlierGaps } from "./earlier_keys.tsx";
 import { EmergencyAccess, useAdviceAfterUse, useHistory } from "./emergency_access.tsx";
 import { Menu, MenuLink, Section } from "./menu.tsx";
+import { MissingNumbers } from "./missing_numbers.tsx";
 import { offerWords } from "./offer_words.ts";
 import { call, described, isOrderNotice, isSafe, nameOfRecord, useReport } from "./operations.ts";
 import { PendingOrders, useUnansweredOrders } from "./orders.tsx";
@@ -56,6 +57,7 @@ export function HomePage() {
       <RepresentativeNotice />
       <EarlierGaps />
       <RecordWarnings />
+      <MissingNumbers />
       <Offers />
       <OutdatedCopies />
       <ToDo />

@@ -8,6 +8,7 @@ import { ScanButton } from "../parts/scan_button.tsx";
 import { say } from "../words/hospitals.ts";
 import { DeskCode } from "./desk_code.tsx";
 import { RemoveLink } from "./leaving.tsx";
+import { MissingNumbers } from "./missing_numbers.tsx";
 import { useReport } from "./operations.ts";
 import { Standings } from "./standings.tsx";
 
@@ -19,6 +20,7 @@ export function Hospitals() {
   return (
     <>
       <Standings />
+      <MissingNumbers hasLink={false} />
       <CodeEntry />
       <Card title={say("my_hospitals")}>
         <List name="my hospitals" of={mine} keyOf={(one) => one} each={(one) => <Removable hospital={one} />} />

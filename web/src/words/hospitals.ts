@@ -10,6 +10,8 @@ export const { say, tell, table } = wordsOf({
     "添加后，该院医生即可为您书写病历。授权给谁仍由您决定。",
   ],
   was_added: ["{hospital} is now one of your hospitals.", "已关联{hospital}。"],
+  no_number: ["Test results and letters from {hospital} cannot reach you yet", "{hospital}的检查结果和文书暂时无法送达"],
+  no_number_why: ["Ask {n|its|each} front desk for a code with your medical record number.", "请向医院服务台索取带有您病历号的邀请码。"],
 
   desk_code: ["Code from a front desk", "服务台的邀请码"],
   desk_code_why: [

@@ -177,10 +177,11 @@ struct PatientStatusOutput {
   bool unwitnessed_choices = false;  // a hospital's restore could undo the patient's choices
   bool is_outdated = false;  // the last sync was too long ago
   std::vector<std::string> returns{};  // those of the warnings that say what a removal or closure has ended, although it was undone
+  std::vector<std::string> without_number{};  // linked hospitals that have no medical record number for the patient
   CADUCEUS_KEYS(PatientStatusOutput, identity, relay, hospitals, doctors, counts, slot, has_biometrics, not_in_index, last_backup,
                 not_in_backup, has_recovery_code, recoverable, sealed_backup, card_code, last_sync, warnings, guarded_together, setup,
                 own_name, enrol_again, entry, as_of, earlier_keys, small_network, damage, standings, unseen_releases, stranded_records,
-                unwitnessed_choices, is_outdated, returns);
+                unwitnessed_choices, is_outdated, returns, without_number);
 };
 
 Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& input) {
@@ -247,6 +248,7 @@ Result<Reported<PatientStatusOutput>> status(Wallet& wallet, const ListInput& in
   report.output.standings = say_standings(wallet, report);
   report.output.returns = say_recent_returns(wallet, report);
   report.output.warnings.insert(report.output.warnings.end(), report.output.returns.begin(), report.output.returns.end());
+  report.output.without_number = say_missing_numbers(wallet, report);
   report.output.is_outdated = outdated_since(step, wall_clock()).has_value();
   report.output.enrol_again = say_enrol_again(wallet, report);
   report.output.as_of = say_freshness(wallet, freshness, report);

@@ -14,7 +14,6 @@
 #include "client/patient/session/own_entry.h"
 #include "client/patient/session/wallet_backup.h"
 #include "client/patient/session/wallet_names.h"
-#include "core/roles/patient/session/own_standings.h"
 #include "core/roles/patient/session/patient.h"
 
 namespace caduceus {
@@ -65,10 +64,7 @@ Result<Reported<PatientVisitOutput>> visit(Wallet& wallet, const VisitInput& inp
   report.say(wallet.say(visited.is_first ? "{0} is now linked, and can send you your records"_t
                                          : "{0} has your newest card, and sends you your records again"_t,
                         {short_name(hospital)}));
-  const PatientStanding standing = pat::standing_at(wallet.step(), hospital).standing;
-  if (standing.note.absent_from != Time(0) && standing.note.absent_until == Time(0) && !standing.has_left())
-    report.say(wallet.say(
-        "Its test results and letters cannot reach you yet. Ask its front desk for an invitation with your medical record number."_t));
+  say_missing_numbers(wallet, report);
   static_cast<void>(say_standings(wallet, report));  // Linking again undoes no leave.
   report.troubles = std::move(troubles);
   if (backup == State::failed) {

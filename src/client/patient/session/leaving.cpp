@@ -80,6 +80,20 @@ std::vector<std::string> say_recent_returns(const Wallet& wallet, Report& report
   return all;
 }
 
+std::vector<std::string> say_missing_numbers(const Wallet& wallet, Report& report) {
+  std::vector<std::string> all;
+  for (const Identity& hospital : pat::visited(wallet.step())) {
+    const roles::PatientStanding standing = pat::standing_at(wallet.step(), hospital).standing;
+    const bool is_absent = standing.note.absent_from != Time(0) && standing.note.absent_until == Time(0);
+    if (!is_absent || standing.has_left() || standing.has_desk_death()) continue;
+    all.push_back(short_name(hospital));
+    report.say(wallet.say(
+        "Test results and letters from {0} cannot reach you yet. Ask its front desk for an invitation with your medical record number."_t,
+        {wallet.display_name(hospital)}));
+  }
+  return all;
+}
+
 Result<void> send_leave_choices(Wallet& wallet) {
   constexpr std::uint64_t pause = 60'000;  // ms
   bool is_refused = false;

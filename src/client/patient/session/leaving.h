@@ -18,6 +18,8 @@ struct OwnStanding {
 [[nodiscard]] std::vector<OwnStanding> say_standings(const Wallet& wallet, Report& report);
 // Warns for two weeks after the patient has returned to a hospital that had completed their leave. Returns the warnings.
 std::vector<std::string> say_recent_returns(const Wallet& wallet, Report& report);
+// Warns of each linked hospital that has no medical record number for the patient. Returns those hospitals.
+std::vector<std::string> say_missing_numbers(const Wallet& wallet, Report& report);
 
 // Sends the unconfirmed choices, with pauses between attempts. Errors: the wallet cannot be written, or a hospital refuses for good.
 [[nodiscard]] Result<void> send_leave_choices(Wallet& wallet);
