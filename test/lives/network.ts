@@ -96,7 +96,7 @@ export class Network extends Devnet {
   }
 
   private async makeAccounts(hospital: Hospital) {
-    const words = this.path('staff-passphrase');
+    const words = this.path(`${hospital}-staff-passphrase`);
     writeFileSync(words, 'four words nobody guesses', { mode: 0o600 });
     for (const [login, role] of Object.entries(accounts)) {
       await this.call('hospital', 'clerk', '--dir', this.path(hospital), '--name', login, '--role', role, '--new-passphrase-file', words);
