@@ -4,18 +4,25 @@
 #include "core/base/shown_text.h"
 
 namespace caduceus {
+namespace {
 
-// Callers treat a full disk as they treat a busy hospital, so only the explanation tells the two apart.
+Refusal explained_refusal(Reject reason) { return {{std::string(name(reason))}, {std::string(explain(reason))}}; }
+
+}  // namespace
+
+// Callers treat a full disk as they treat a busy hospital, so its name travels as the explanation.
 Refusal Refusal::of(Reject reason) {
-  return {{std::string(name(reason == Reject::disk_full ? Reject::hospital_busy : reason))}, {std::string(explain(reason))}};
+  if (reason != Reject::disk_full) return explained_refusal(reason);
+  return {{std::string(name(Reject::hospital_busy))}, {std::string(name(reason))}};
 }
 
 Message Message::of(Reject reason) { return of(Refusal::of(reason)); }
 
 Message Message::of(const Refusal& refusal) {
-  Message made(refusal.explanation.value);
-  made.message = one_line(refusal);
-  made.reason = refusal.explanation.value == explain(Reject::disk_full) ? std::string(name(Reject::disk_full)) : refusal.reason.value;
+  const Refusal meant = refusal.explanation.value == name(Reject::disk_full) ? explained_refusal(Reject::disk_full) : refusal;
+  Message made(meant.explanation.value);
+  made.message = one_line(meant);
+  made.reason = meant.reason.value;
   return made;
 }
 
