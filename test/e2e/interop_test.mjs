@@ -276,6 +276,13 @@ async function wrappers() {
   const letter = (attachment) => ({ resourceType: 'DocumentReference', status: 'current', subject, content: [{ attachment }] });
   const linked = await post(201, 'DocumentReference', letter({ url: 'https://ehr.example/Binary/77' }));
   assert.equal(linked.headers.get('x-warning'), 'link_only');
+  const flawed = await post(201, 'Observation', { ...B.result('Copper'), valueQuantiy: {} }, { prefer: 'return=OperationOutcome' });
+  assert.equal(flawed.headers.get('x-warning'), 'invalid');
+  assert.match(flawed.text, /R4 has no 'valueQuantiy'/);
+  const withdrawal = { resourceType: 'Observation', id: 'never-written', status: 'entered-in-error', code: { text: 'Tin' }, subject };
+  assert.match((await post(422, 'Observation', withdrawal)).text, /nothing_withdrawn/);
+  await post(201, 'Observation', { ...withdrawal, status: 'final' });
+  await post(201, 'Observation', withdrawal);
   const anothers = await post(422, 'DocumentReference', letter({ data: readFileSync(input('cda.xml'), 'base64') }));
   assert.match(anothers.text, /patient_other/);
   const meta = { security: [{ system: 'http://terminology.hl7.org/CodeSystem/v3-Confidentiality', code: 'R' }] };

@@ -97,6 +97,15 @@ void inherit_labels(Part& part, std::string_view wrapper) {
   part.members = (members_without(bundle, {"resourceType"}) + ",").substr(1);
 }
 
+// Says whether a reference leads to a type that FHIR does not have, or to an entry of such a type. `untyped` has those as Patients.
+bool is_unreadable(const std::string& reference, const Accepted& from, const References& typed, const References& untyped) {
+  if (typed.find(reference, from.full_url)) return false;
+  if (untyped.find(reference, from.full_url)) return true;
+  const std::string type = reference.substr(0, reference.find_first_of("/?"));
+  const bool is_relative = type != reference && !type.empty() && type.find_first_of(":#.") == std::string::npos;
+  return is_relative && !is_resource_type(type) && !is_type_elsewhere(type);
+}
+
 }  // namespace
 
 bool is_type_elsewhere(std::string_view name) {
@@ -266,7 +275,27 @@ void BundleReader::refuse(std::string_view text, std::size_t entry, const std::s
   resource.type = type_of(text);
   resource.id = string_of(text, "id").value_or("");
   imported_.refused.push_back({entry, name_of(resource.type, resource.id), {std::move(issues)}});
-  if (!resource.type.empty()) refused_.push_back({{std::move(resource), full_url, entry, true}, part});
+  if (is_resource_type(resource.type)) {
+    refused_.push_back({{std::move(resource), full_url, entry, true}, part});
+  } else {
+    resource.type = "Patient";
+    parts_[part].untyped.add({std::move(resource), full_url, entry, true}, 0);
+  }
+}
+
+// Such a resource would count as nobody's, and so go to the file's patient.
+void BundleReader::refuse_those_of_unreadable_patients(Part& part) {
+  for (Accepted& one : part.accepted) {
+    const auto link = std::ranges::find_if(one.resource.patients, [&](const PatientLink& to) {
+      return to.is_about && is_unreadable(to.reference, one, part.references, part.untyped);
+    });
+    if (link == one.resource.patients.end() || one.resource.type == "Patient") continue;
+    const Message why("its patient could not be read: correct the reference {0}, or the entry that it names"_t,
+                      {shown_text(link->reference, 100)});
+    imported_.refused.push_back({one.entry, name_of(one.resource.type, one.resource.id), {{{"invalid", why, one.resource.type}}}});
+    one.is_refused = true;
+    one.resource.patients.clear();
+  }
 }
 
 void BundleReader::warn(std::size_t entry, std::string resource, Message what) {
@@ -279,6 +308,7 @@ ReadBundle BundleReader::finish() && {
     Part& of = parts_[part];
     if (of.references.add(accepted, of.accepted.size())) of.accepted.push_back(std::move(accepted));
   }
+  for (Part& part : parts_) refuse_those_of_unreadable_patients(part);
   return {std::move(imported_), std::move(parts_), version_.other_than_r4()};
 }
 

@@ -34,6 +34,7 @@ class VersionGuess {
 struct Part {
   std::vector<Accepted> accepted;  // and what stands for refused ones
   References references;
+  References untyped;  // the refused entries whose type could not be read, as if each were a Patient
   bool is_document = false;
   std::string members;    // of its records' bundles: a document's own, or a security label
   std::string timestamp;
@@ -62,6 +63,7 @@ class BundleReader {
   Checked<void> take(std::string_view text, std::size_t entry, const std::string& full_url, std::size_t part);
   void look_for_more_pages(std::string_view link, std::string_view total, std::size_t entries);
   void refuse(std::string_view text, std::size_t entry, const std::string& full_url, std::size_t part, std::vector<Issue> issues);
+  void refuse_those_of_unreadable_patients(Part& part);
   void warn(std::size_t entry, std::string resource, Message what);
 
   const Progress& progress_;

@@ -20,6 +20,17 @@ TEST(plain_narratives, keep_the_words_and_lines_of_a_resource_its_sections_and_w
   EXPECT_EQ(with_plain_narratives(plain), plain);
 }
 
+TEST(plain_narratives, mark_what_is_struck_out_and_keep_the_columns_of_a_table) {
+  const auto expect = [](const std::string& sent, const std::string& served) {
+    EXPECT_EQ(with_plain_narratives(text_with_div(sent)), text_with_div(served));
+  };
+  expect("<span style='text-decoration:line-through'>warfarin <span>5</span> mg</span> heparin", "[✗ warfarin 5 mg] heparin");
+  expect("<p class='strikethrough'>warfarin</p><p>heparin</p>", "[✗ warfarin]<br/>heparin");
+  expect(
+      "<table><tr><th>Drug</th><th>am</th><th>pm</th></tr> <tr> <td><p>A</p></td> <td/> <td><p>2</p></td></tr>" "<tr><td colspan='2'>B</td><td>3</td></tr><tr><td></td><td>1</td><td></td></tr></table>",
+      "Drug | am | pm<br/>A | | 2<br/>B | | 3<br/>| 1");
+}
+
 TEST(plain_narratives, leave_all_else_as_it_was_written) {
   const std::string sent = R"({"value": 4.10,"note":["div","\"div\":\"<b>x</b>\""],"code":{"text":"div"},"divider":"<hr/>"})";
   EXPECT_EQ(with_plain_narratives(sent), sent);

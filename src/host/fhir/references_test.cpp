@@ -68,6 +68,27 @@ TEST(patients, the_files_patient_is_whom_it_is_about) {
   EXPECT_EQ(ids_in(bundle.records.at(0)), "p c ");
 }
 
+TEST(patients, one_who_cannot_be_read_is_not_the_files) {
+  const std::string result = R"({"resourceType":"Observation","status":"final","code":{},)";
+  EXPECT_FALSE(is_hers(result + R"("subjet":{"reference":"Patient/other"}})"));
+  EXPECT_FALSE(is_hers(result + R"("subject":{"refrence":"Patient/other"}})"));
+  EXPECT_FALSE(is_hers(result + R"("subject":{"reference":"Patent/other"}})"));
+  EXPECT_TRUE(is_hers(result + R"("subject":{"reference":"Patient/p","vendor":1},"vendor":1})"));
+  EXPECT_TRUE(is_hers(R"({"resourceType":"Medication","vendor":1})"));
+}
+
+TEST(patients, a_damaged_one_takes_along_what_is_about_them) {
+  for (const std::string type : {R"("resourceType":"Patent",)", ""}) {
+    for (const std::string reference : {"urn:uuid:1", "Patient/y"}) {
+      const ImportedBundle bundle =
+          imported(R"({"resourceType":"Bundle","entry":[{"fullUrl":"urn:uuid:1","resource":{)" + type +
+                   R"("id":"y"}},{"resource":{"resourceType":"Condition","subject":{"reference":")" + reference + R"("}}}]})");
+      EXPECT_EQ(refusals(bundle).at(1), "1 invalid Condition") << type << reference;
+      EXPECT_TRUE(bundle.records.empty());
+    }
+  }
+}
+
 // The next patient in the file must not take her place, and a record of nobody is of no use.
 TEST(patients, a_refused_one_takes_the_file_with_her) {
   const ImportedBundle bundle = imported(bundle_of({R"({"resourceType":"Patient","id":"p","name":{"family":"Li"}})",

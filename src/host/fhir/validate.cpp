@@ -150,6 +150,23 @@ bool is_minor_type(const json& value) {
   return parsed.is_number() || parsed.is_boolean();
 }
 
+// Says whether a resource is of a type that is about a patient, and names none.
+bool lacks_patient(const std::string& type, const json& resource) {
+  if (type == "Patient" || (type != "Device" && !is_in_patient_compartment(type))) return false;
+  return std::ranges::none_of(read_resource(resource, {}).patients, &PatientLink::is_about);
+}
+
+// An unknown key is minor, unless it may be a misspelling of a security label or of the patient. `member` is the resource's own
+// member within which it stands, if any.
+Issue unknown_key(const json& wrapped, const std::string& path, const std::string& member, const std::string& key) {
+  const std::string& type = wrapped.begin().key();
+  const Message what("{0}: R4 has no '{1}' here"_t, {path, key});
+  if (member == "meta") return {"structure", Message("{0}, so a security label may be lost: correct or remove that key"_t, {what}), path};
+  if ((member.empty() || is_about(type, member)) && lacks_patient(type, wrapped.front()))
+    return {"structure", Message("{0}, and the resource names no patient: correct that key, or name the patient"_t, {what}), path};
+  return {"structure", what, path, true};
+}
+
 // Nothing for what only repeats that something further down is wrong.
 std::optional<Issue> issue_of(const json& wrapped, const std::string& base, const valijson::ValidationResults::Error& error) {
   const std::string_view said = error.description;
@@ -163,9 +180,7 @@ std::optional<Issue> issue_of(const json& wrapped, const std::string& base, cons
     const std::string name = quoted_in(said);
     return Issue{"required", Message("{0}: '{1}' is missing"_t, {path, name}), path, error.context.size() > 2 || !is_about(type, name)};
   }
-  if (said.starts_with("Object contains a property")) {
-    return Issue{"structure", Message("{0}: R4 has no '{1}' here"_t, {path, quoted_in(said)}), path, true};
-  }
+  if (said.starts_with("Object contains a property")) return unknown_key(wrapped, path, name_at(2), quoted_in(said));
   const json& at_fault = value_at(wrapped, error.context);
   const std::string value = shown(at_fault);
   if (said.starts_with("Value type")) {

@@ -128,6 +128,7 @@ FhirRequest read_request(const HttpRequest& request, std::string_view path, std:
   const std::string_view prefers = request.header("prefer"), accepts = request.header("accept");
   read.is_strict = prefers.find("handling=strict") != std::string_view::npos;
   read.wants_no_body = prefers.find("return=minimal") != std::string_view::npos;
+  read.wants_outcome = prefers.find("return=OperationOutcome") != std::string_view::npos;
   read.wants_bytes = accepts.find("json") == std::string_view::npos && read.parameter("_format").find("json") == std::string::npos;
   read.known_versions = request.header("if-none-match");
   read.if_none_exist = request.header("if-none-exist");

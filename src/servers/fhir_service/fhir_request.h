@@ -62,6 +62,7 @@ struct FhirRequest {
   AccessToken token;
   bool is_strict = false;  // Prefer: handling=strict
   bool wants_no_body = false;  // Prefer: return=minimal
+  bool wants_outcome = false;  // Prefer: return=OperationOutcome
   bool wants_bytes = false;  // a Binary as what it is, and not as a resource
   std::string known_versions;  // If-None-Match
   std::string security_context;  // X-Security-Context: whose a file is that is posted

@@ -29,6 +29,14 @@ std::string status_line(unsigned status) { return std::to_string(status) + " " +
 
 std::string address_of(const ServedResource& one) { return one.type + "/" + one.id + "/_history/" + one.version(); }
 
+FhirJson issues_of(const PostedResource& one) {
+  FhirJson issues = FhirJson::array();
+  for (const FhirRefusal& issue : one.issues)
+    issues.push_back(issue_of(one.status >= 400 ? Severity::error : Severity::information, issue));
+  for (const FhirRefusal& warning : one.warnings) issues.push_back(issue_of(Severity::warning, warning));
+  return issues;
+}
+
 class FhirWriter {
  public:
   FhirWriter(DoctorSession& session, const FhirRequest& request, PendingBatch& batch)
@@ -65,7 +73,10 @@ class FhirWriter {
     const std::string type = request_.path.empty() ? "Bundle" : request_.path.front();
     const std::string posted = text_member(text, "resourceType");
     if (posted.empty()) return refuse(400, "structure", "the body is not a FHIR resource in UTF-8 JSON"_t, {});
-    if (posted != type) return refuse(400, "invalid", "this is a {0}, and was sent to {1}"_t, {posted, type});
+    if (posted != type)
+      return refuse(400, "invalid",
+                    "the resourceType is \"{0}\", but this address takes only \"{1}\": correct the resourceType or the address"_t,
+                    {shown_text(posted, 64), type});
     if (posted == "Bundle") return post_bundle(text);
     if (fhir::count_values(text) > fhir::most_resource_values)
       return refuse(422, "too-costly", "nothing was written: one resource may have {0} values at most"_t,
@@ -100,12 +111,17 @@ class FhirWriter {
     TRY(const std::vector<PostedResource> all, write_entries(session_, request_, {}, entries, true));
     const PostedResource& one = all.front();
     if (one.status >= 400) return tl::unexpected(one.issues.front());
-    if (!one.made) return fhir_response(one.status, outcome_of(list_of(issue_of(Severity::information, done()))));
-    HttpResponse response = fhir_response(one.status, request_.wants_no_body || !one.may_be_shown ? std::string() : one.made->text());
-    response.headers.emplace_back("Location", request_.base + "/" + address_of(*one.made));
-    response.headers.emplace_back("ETag", "W/\"" + one.made->version() + "\"");
-    if (!one.warnings.empty() && !one.warnings.front().reason.empty())
-      response.headers.emplace_back("X-Warning", one.warnings.front().reason);
+    FhirJson issues = issues_of(one);
+    if (issues.empty()) issues.push_back(issue_of(Severity::information, done()));
+    HttpResponse response = !one.made || request_.wants_outcome
+                                ? fhir_response(one.status, outcome_of(std::move(issues)))
+                                : fhir_response(one.status, request_.wants_no_body || !one.may_be_shown ? std::string() : one.made->text());
+    if (one.made) {
+      response.headers.emplace_back("Location", request_.base + "/" + address_of(*one.made));
+      response.headers.emplace_back("ETag", "W/\"" + one.made->version() + "\"");
+    }
+    const auto coded = std::ranges::find_if(one.warnings, [](const FhirRefusal& warning) { return !warning.reason.empty(); });
+    if (coded != one.warnings.end()) response.headers.emplace_back("X-Warning", coded->reason);
     return response;
   }
 
@@ -209,11 +225,7 @@ class FhirWriter {
       response["location"] = address_of(*one.made);
       response["etag"] = "W/\"" + one.made->version() + "\"";
     }
-    FhirJson issues = FhirJson::array();
-    for (const FhirRefusal& issue : one.issues)
-      issues.push_back(issue_of(one.status >= 400 ? Severity::error : Severity::information, issue));
-    for (const FhirRefusal& warning : one.warnings) issues.push_back(issue_of(Severity::warning, warning));
-    if (!issues.empty()) response["outcome"] = outcome_of(std::move(issues));
+    if (FhirJson issues = issues_of(one); !issues.empty()) response["outcome"] = outcome_of(std::move(issues));
     const std::string resource = one.made && one.may_be_shown && !request_.wants_no_body ? "\"resource\":" + one.made->text() + "," : "";
     return "{" + resource + "\"response\":" + text_of(response) + "}";
   }

@@ -4,6 +4,7 @@
 #include "client/doctor/writing/doctor_writing.h"
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/read/entry.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "host/fhir/bundle.h"
 #include "host/fhir/json_text.h"
@@ -155,6 +156,52 @@ void warn_of_links(const std::vector<BundleEntry>& entries, std::vector<PlannedE
   }
 }
 
+// Names a minor violation of R4 in each resource. An unknown key comes first, since the chart lacks its value.
+void warn_of_flaws(const std::vector<BundleEntry>& entries, std::vector<PlannedEntry>& plan, Language language) {
+  for (const BundleEntry& entry : entries) {
+    PlannedEntry& one = plan[entry.position];
+    if (one.resource.empty() || entry.is_too_large()) continue;
+    const fhir::Examined examined = fhir::examine_resource(entry.resource);
+    if (examined.issues.empty() || !examined.is_readable()) continue;
+    const auto unknown = std::ranges::find(examined.issues, "structure", &fhir::Issue::code);
+    const fhir::Issue& issue = unknown == examined.issues.end() ? examined.issues.front() : *unknown;
+    one.warnings.push_back({200, issue.code, in_words(language, issue.diagnostics), "invalid", issue.expression});
+  }
+}
+
+// Says whether a resource is marked as entered in error, and is a version of nothing in the chart. One with an identifier may
+// withdraw what this doctor cannot read.
+bool withdraws_nothing(FhirChart& chart, const Identity& whose, const std::string& full_url, const std::string& resource) {
+  if (clinical::lower_case(resource).find("error") == std::string::npos) return false;
+  const std::string bundle = R"({"resourceType":"Bundle","entry":[{"fullUrl":)" + text_of(full_url) + R"(,"resource":)" + resource + "}]}";
+  const auto read = clinical::entries_of(clinical::Resources(bundle), clinical::Formatter(Language::english), 0);
+  const auto posted = std::ranges::find_if(read, &clinical::Entry::is_whole_resource);
+  if (posted == read.end() || posted->status != clinical::Status::in_error) return false;
+  const clinical::Lineage& ours = posted->lineage;
+  if (!ours.updates.empty() || !ours.identifiers.empty()) return false;
+  chart.look_at(std::set{whose});
+  const auto stored = chart.chart_of(patient_id(whose));
+  return std::ranges::none_of(stored->chart.entries, [&](const clinical::Entry& one) {
+    return one.type == posted->type &&
+           ((!ours.id.empty() && ours.id == one.lineage.id) || (!ours.address.empty() && ours.address == one.lineage.address));
+  });
+}
+
+// An entry without a request, as in an export or a document, asks for no withdrawal.
+void refuse_empty_withdrawals(FhirChart& chart, const Identity& whose, const std::vector<BundleEntry>& entries,
+                              std::vector<PlannedEntry>& plan) {
+  const Failure why(
+      "it is marked as entered in error, but no earlier version was recognised, so nothing was changed: post it with the id under which the earlier version is served"_t);
+  for (const BundleEntry& entry : entries) {
+    PlannedEntry& one = plan[entry.position];
+    const bool is_alone = entry.text.empty();
+    if ((!is_alone && entry.method.empty()) || entry.is_too_large() || !withdraws_nothing(chart, whose, entry.full_url, one.resource))
+      continue;
+    const std::string place = is_alone ? "" : "Bundle.entry[" + std::to_string(entry.position) + "]";
+    one = {{}, PostedResource{422, {}, {{422, "business-rule", in_words(chart.view().language, why), "nothing_withdrawn", place}}}};
+  }
+}
+
 // Puts what the plan writes into the posted file. Returns the position in the plan of each entry there.
 FhirResult<std::vector<std::size_t>> rewrite_body(const DataFile& file, std::string_view bundle, const std::vector<BundleEntry>& entries,
                                                   const std::vector<PlannedEntry>& plan) {
@@ -251,11 +298,13 @@ FhirResult<std::vector<PostedResource>> write_entries(DoctorSession& session, co
     for (const TransactionHash& htxm : lost_records(session, whose)) lost.insert(to_hex(htxm));
     if (!lost.empty()) plan = plan_entries(chart, whose, entries, lost);
   }
+  add_update_tags(chart, whose, entries, plan);
+  refuse_empty_withdrawals(chart, whose, entries, plan);
   std::vector<PostedResource> all(entries.size());
   for (std::size_t i = 0; i < all.size(); ++i) all[i] = plan[i].answer.value_or(PostedResource());
   if (is_all_or_nothing && std::ranges::any_of(all, [](const PostedResource& one) { return one.status >= 400; })) return all;
-  add_update_tags(chart, whose, entries, plan);
   warn_of_links(entries, plan, request.language);
+  warn_of_flaws(entries, plan, request.language);
   TRY(const std::vector<std::size_t> kept, rewrite_body(request.body, bundle, entries, plan));
   if (kept.empty()) return all;
   TRY(const PostedSources written, write_posted(session, request.body, whose, is_all_or_nothing));

@@ -87,20 +87,81 @@ std::string take_entity(std::string_view& markup) {
   return character.empty() ? "&" : character;
 }
 
-// Consumes the tag with which the markup begins, and returns the text that it stands for.
-std::string_view take_tag(std::string_view& markup) {
-  const std::string tag = lower_case(std::string(markup.substr(1, markup.substr(0, 16).find_first_of(" >\t\n/", 2) - 1)));
-  if (is_among(tag, {"script", "style"})) markup.remove_prefix(std::min(markup.size() - 1, markup.find("</")));
+// Consumes the tag with which the markup begins, and returns it in lower case. A script or a style goes with its content.
+std::string take_tag(std::string_view& markup) {
+  const std::string tag = lower_case(std::string(markup.substr(0, markup.find('>'))));
+  if (is_among(tag.substr(0, tag.find_first_of(" \t\r\n/")), {"<script", "<style"}))
+    markup.remove_prefix(std::min(markup.size() - 1, markup.find("</")));
   markup.remove_prefix(std::min(markup.size() - 1, markup.find('>')) + 1);
-  if (is_among(tag, {"br", "/p", "/div", "/li", "/tr", "/table", "/caption", "/h1", "/h2", "/h3", "/h4", "/h5", "/h6"})) return "\n";
-  // HTML does not require the end tags of these.
-  if (is_among(tag, {"p", "li", "tr"})) return "\n";
-  if (tag == "sup") return "^";
-  // Text that was struck out must not read as if it held.
-  if (is_among(tag, {"del", "s", "strike"})) return "[✗ ";
-  if (is_among(tag, {"/del", "/s", "/strike"})) return "]";
-  return is_among(tag, {"td", "th", "/td", "/th"}) ? " " : "";
+  return tag.substr(1);
 }
+
+// Puts together the lines of a markup's text. A table's row is a line, with a bar between its cells.
+class MarkupLines {
+ public:
+  void add_text(std::string_view text) {
+    if (text.find_first_not_of(" \t\r\n") != std::string_view::npos) {
+      if (std::exchange(is_broken_, false) && !is_cell_empty_) end_line();
+      for (; bars_ > 0; --bars_) line_ += " | ";
+      is_cell_empty_ = false;
+    }
+    line_ += text;
+  }
+
+  void add_tag(const std::string& tag) {
+    const std::string name = tag.substr(0, tag.find_first_of(" \t\r\n/", 1));
+    if (!struck_.empty() && name == "/" + struck_ && --struck_depth_ == 0) end_strike();
+    // HTML does not require the end tags of p, li and tr.
+    if (is_among(name, {"br", "p", "/p", "/div", "li", "/li", "/caption", "/h1", "/h2", "/h3", "/h4", "/h5", "/h6"})) is_broken_ = true;
+    if (is_among(name, {"table", "/table", "tr", "/tr"})) end_row();
+    if (is_among(name, {"td", "th"})) begin_cell(tag);
+    if (name == "sup") add_text("^");
+    const bool is_start = !name.empty() && name.front() >= 'a' && name.front() <= 'z';
+    if (!is_start || tag.ends_with('/') || is_among(name, {"br", "hr", "img", "col"})) return;
+    // Text that was struck out must not read as if it held. FHIR has a standard class for it.
+    const bool strikes = is_among(name, {"del", "s", "strike"}) || tag.find("line-through") != std::string::npos ||
+                         tag.find("strikethrough") != std::string::npos;
+    if (strikes && struck_.empty()) {
+      struck_ = name;
+      add_text("[✗ ");
+    }
+    if (!struck_.empty() && name == struck_) ++struck_depth_;
+  }
+
+  std::string finish() && {
+    if (!struck_.empty()) end_strike();
+    end_line();
+    return std::move(all_);
+  }
+
+ private:
+  void end_line() {
+    if (const std::string words = one_line(std::exchange(line_, {})); !words.empty()) all_.append(all_.empty() ? "" : "\n").append(words);
+  }
+  void end_row() {
+    end_line();
+    bars_ = columns_ = 0;
+    is_cell_empty_ = false;
+  }
+  void begin_cell(const std::string& tag) {
+    constexpr unsigned long most_columns = 20;
+    const std::size_t digits = tag.find_first_of("123456789", tag.find("colspan"));
+    bars_ += std::exchange(columns_, digits == std::string::npos ? 1 : std::min(std::strtoul(&tag[digits], nullptr, 10), most_columns));
+    is_cell_empty_ = true;
+  }
+  void end_strike() {
+    line_ += "]";
+    struck_.clear();
+  }
+
+  std::string all_, line_;
+  std::string struck_;  // the name of the open element that strikes out
+  std::size_t struck_depth_ = 0;  // open elements of that name
+  unsigned long columns_ = 0;  // that the last cell spans
+  // Bars and a line break wait for text, so that a cell's paragraph does not break its row.
+  unsigned long bars_ = 0;
+  bool is_broken_ = false, is_cell_empty_ = false;
+};
 
 }  // namespace
 
@@ -219,24 +280,19 @@ std::string shown_ratio(const Value& ratio) {
 std::string narrative_text(const Value& text) { return markup_text(text["div"].raw()); }
 
 std::string markup_text(std::string_view markup) {
-  std::string all, line;
-  const auto end_line = [&] {
-    if (const std::string words = one_line(std::exchange(line, {})); !words.empty()) all.append(all.empty() ? "" : "\n").append(words);
-  };
+  MarkupLines lines;
   while (!markup.empty()) {
     if (markup.front() == '&') {
-      line += take_entity(markup);
-    } else if (markup.front() != '<') {
-      line += markup.front();
-      markup.remove_prefix(1);
-    } else if (const std::string_view space = take_tag(markup); space == "\n") {
-      end_line();
+      lines.add_text(take_entity(markup));
+    } else if (markup.front() == '<') {
+      lines.add_tag(take_tag(markup));
     } else {
-      line += space;
+      const std::string_view text = markup.substr(0, markup.find_first_of("&<"));
+      lines.add_text(text);
+      markup.remove_prefix(text.size());
     }
   }
-  end_line();
-  return all;
+  return std::move(lines).finish();
 }
 
 std::string Formatter::say(Wording wording, std::initializer_list<std::string> with) const {
