@@ -58,7 +58,7 @@ struct NotingTarget final : Target {
     Ids ids;
     std::vector<IntakeOutcome> all(entries.size());
     for (std::size_t i = 0; i < all.size(); ++i) {
-      const bool is_bad = *ids.insert(Outline(entries[i].resource).text("id")) == "bad";
+      const bool is_bad = *ids.insert(Outline(entries[i].resource).text("id")) == "bad" || entries[i].action == IntakeAction::unresolvable;
       all[i].status = is_bad ? IntakeOutcome::Status::refused : IntakeOutcome::Status::written;
     }
     before_call(ids);
@@ -222,6 +222,17 @@ TEST_F(folder_import, resolves_references_within_each_bundle_first) {
   ASSERT_TRUE(run());
   EXPECT_EQ(target.calls, (std::vector{Ids{"p", "first", "lab"}, Ids{"p", "third"}}));
   EXPECT_EQ(tally.totals.patients, 2U);
+}
+
+TEST_F(folder_import, gives_the_name_of_a_damaged_entry_to_nobody_else) {
+  put("Patient.ndjson", patient("p", "m1"));
+  put("2.json", bundle(resource("Patent", "p"), result("second", "p")));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(target.calls, (std::vector{Ids{"p"}}));
+  EXPECT_EQ(skipped(), (Counts{{"unreadable", 2}}));
+  put("2.json", resource("Patent", "q") + result("known", "p") + result("doubtful", "q"));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(skipped(), (Counts{{"refused", 1}, {"unreadable", 1}}));
 }
 
 TEST_F(folder_import, skips_a_damaged_bundle_whole_and_says_why) {

@@ -1,6 +1,5 @@
 #include "client/import/resource_import.h"
 
-#include "client/intake/sent_entries.h"
 #include "core/crypto/primitives/hash.h"
 #include "host/fhir/bundle_reader.h"
 #include "host/fhir/references.h"
@@ -61,6 +60,8 @@ std::uint64_t encounter_rank(const IntakeEntry& entry, const Outline& outline) {
 Result<void> ResourceImport::add(std::string text, const std::string& where) {
   Located one{{std::move(text)}, where};
   const Outline outline(one.entry.resource);
+  const bool may_lack_name = outline.text("id").empty() ? !outline.type().empty() : !fhir::is_resource_type(outline.type());
+  if (may_lack_name) unread_.add(one.entry);
   if (!outline.type().empty() && outline.type() != "Bundle") return sort(one, outline);
   auto entries = intake_entries(std::exchange(one.entry.resource, {}));
   if (entries) return add_all(*std::move(entries), where, !outline.type().empty());
@@ -101,6 +102,8 @@ Result<void> ResourceImport::sort(const Located& one, const Outline& outline) {
     run_.tally.skip(Skip::refused, one.where, Failure("an import deletes nothing: send this DELETE to the hospital's FHIR interface"_t));
   } else if (!fhir::is_resource_type(type)) {
     run_.tally.skip(Skip::unreadable, one.where, Failure("this is not a FHIR R4 resource"_t));
+  } else if (one.entry.action == IntakeEntry::Action::unresolvable && !intake::may_name_shared(type)) {
+    run_.tally.skip(Skip::unreadable, one.where, intake::unresolvable_reference());
   } else if (type == "OperationOutcome") {
     const std::string details = outline.text("issue.details.text");
     run_.tally.warn(one.where,
@@ -287,6 +290,12 @@ Result<void> ResourceImport::send_group(const Spool::Item& listed) {
   return send_part(group, std::move(part));
 }
 
+Result<bool> ResourceImport::may_mean_unread(const Scope& scope, const std::string& reference) const {
+  if (!unread_.may_have(reference)) return false;
+  TRY(const Items found, resolve(relative_name(reference).starts_with("Patient/") ? patient_kind : shared_kind, scope, reference));
+  return found.empty();
+}
+
 // Adds a resource, and the shared resources that it refers to directly or through others.
 Result<void> ResourceImport::extend(Part& part, const Scope& scope, Located one) const {
   constexpr std::size_t least_cost = 1024;  // bounds the number of tiny resources
@@ -294,6 +303,8 @@ Result<void> ResourceImport::extend(Part& part, const Scope& scope, Located one)
   for (std::size_t i = part.resources.size() - 1; i < part.resources.size(); ++i) {
     part.bytes += std::max(part.resources[i].entry.resource.size(), least_cost);
     for (const std::string& reference : references_in(part.resources[i].entry.resource)) {
+      TRY(const bool is_doubtful, may_mean_unread(scope, reference));
+      if (is_doubtful) part.resources[i].entry.action = IntakeEntry::Action::unresolvable;
       if (!part.references.insert(reference).second) continue;
       TRY(const Items found, resolve(shared_kind, scope, reference));
       // The last copy counts, except that Intake has to see each different medicine of a name.

@@ -6,6 +6,7 @@
 
 #include "client/import/import_run.h"
 #include "client/import/resource_outline.h"
+#include "client/intake/sent_entries.h"
 
 namespace caduceus::importing {
 
@@ -51,6 +52,7 @@ class ResourceImport {
 
   Result<bool> identify(Group& group, const fhir::PatientLink& link, const Items& items);
   Result<void> send_group(const Spool::Item& listed);
+  [[nodiscard]] Result<bool> may_mean_unread(const Scope& scope, const std::string& reference) const;
   Result<void> extend(Part& part, const Scope& scope, Located one) const;
   Result<void> send_part(const Group& group, Part part);
   Result<bool> is_first_use(const Located& one);
@@ -61,6 +63,7 @@ class ResourceImport {
   Scope batch_scope_;
   std::vector<Located> unmatched_;  // Patients
   std::map<std::string, std::uint64_t> unused_;  // by type
+  intake::UnreadNames unread_;  // outside of bundles
   // In the index, a Patient who is no member has the NumberVerdict as its rank, and any other resource its serial.
   static constexpr std::uint64_t first_serial = 256;
   std::uint64_t next_serial_ = first_serial;

@@ -97,13 +97,19 @@ class EntryWriter {
     return outcomes;
   }
 
-  // A Patient id that has come for somebody else must not lead to its earlier member, even if nothing else is written.
-  void dispute_patients(Filing& filing) const {
+  // An id that has come for somebody else must not lead to its earlier member, even if nothing else is written.
+  void dispute_ids(Filing& filing) const {
     for (std::size_t i = 0; i < plans_.size(); ++i) {
       const SentEntry& entry = entries_.all[i];
-      if (!entry.is_written() || entry.resource().type != "Patient" || entry.resource().id.empty()) continue;
+      const Subject* const subject = subjects_.of(i);
+      if (!entry.is_written() || subject == nullptr || entry.resource().id.empty()) continue;
       const std::string name = name_of(entry.resource());
-      if (!subjects_.of(i)->member || !filing.is_about(name, subjects_.of(i))) Versions(rows_, filing).dispute(name, entry.stamp);
+      if (subject->member && filing.is_about(name, subject)) continue;
+      if (entry.resource().type == "Patient") {
+        Versions(rows_, filing).dispute(name, entry.stamp);
+      } else if (!entry.has_trusted_id && (subject->member || subject->verdict.status == Status::not_member)) {
+        if (filing.known(name).subject != Bytes32{}) filing.set_disputed(name, true);
+      }
     }
   }
 
@@ -140,6 +146,7 @@ class EntryWriter {
       plan.refusal = refused("multiple_matches", Failure("several resources have this identifier: name the resource by its id"_t));
     } else if (!matches.empty()) {
       plan.version.name = matches.front();
+      plan.version.is_found_by_condition = true;
     } else if (entry.has_trusted_id) {
       plan.version.name = name_of(entry.resource());
     }
@@ -176,7 +183,7 @@ class EntryWriter {
            filing_.is_about(own, plan.version.subject);
   }
 
-  // Without a trusted id, the version that the sender means may be in the chart under another name.
+  // The version that the sender means may be in the chart under another name. An export also has what was withdrawn long ago.
   void refuse_if_nothing_is_withdrawn(std::size_t i) {
     const SentEntry& entry = entries_.all[i];
     const Version& version = plans_[i].version;
@@ -186,7 +193,10 @@ class EntryWriter {
     const Known row = filing_.known(version.name);
     const bool is_ignored =
         entry.action == IntakeAction::create_if_absent && row.state == Known::State::current && row.digest != version.digest;
-    if (!is_ignored && (entry.has_trusted_id || row.state != Known::State::absent)) return;
+    const auto is_earlier = [&](const Plan& other) { return !other.refusal && other.version.name == version.name; };
+    const bool is_history = entry.has_trusted_id && filing_.source().is_back_catalogue;
+    if (!is_ignored && (is_history || row.state != Known::State::absent || std::ranges::any_of(std::span(plans_).first(i), is_earlier)))
+      return;
     plans_[i].refusal = nothing_withdrawn(filing_.source().language);
     // Its files would count as current without it.
     for (const std::string& link : entry.enclosed.links) {
@@ -331,13 +341,13 @@ Result<std::vector<IntakeOutcome>> write_entries(NodeRows& rows, const IntakeSou
     return one.status >= (source.retries_unresolved ? Status::unresolved : Status::refused);
   };
   if (atomicity == Intake::Atomicity::each || std::ranges::none_of(outcomes, has_failed)) {
-    writer.dispute_patients(filing);
+    writer.dispute_ids(filing);
     writer.finish();
     return outcomes;
   }
   rows.roll_back();
   Filing disputes(rows, source);
-  writer.dispute_patients(disputes);
+  writer.dispute_ids(disputes);
   const Failure why("another entry of the transaction was refused"_t);
   const Status status = std::ranges::count(outcomes, Status::refused, &IntakeOutcome::status) > 0 ? Status::refused : Status::try_again;
   std::ranges::replace_if(outcomes, std::not_fn(has_failed), explained(status, "transaction_failed", why, source.language));

@@ -27,7 +27,7 @@ struct Known {
   bool is_whole = false;  // it is its record, and not one resource in it
   List<Bytes32, most_aliases> aliases{};
   Blob<0, most_text> json{};          // of a shared resource, or of a Patient's registered numbers
-  bool is_disputed = false;           // of a Patient or a medicine: its id has come for another one since
+  bool is_disputed = false;           // its id has come for another patient or medicine since
   List<Bytes32, most_users> users{};  // of a medicine or a Binary: records that refer to it
   bool has_other_users = false;
 
@@ -56,6 +56,7 @@ struct Version {
   clinical::SecurityLabels other_labels{};  // of its attachments, or inherited
   bool is_further_measurement = false;  // under a standing order
   bool may_share_name = false;  // another export or bundle may have given its id to something else
+  bool is_found_by_condition = false;  // and not by its id
 
   [[nodiscard]] clinical::SecurityLabels labels() const;
 };
@@ -86,7 +87,7 @@ class Filing {
   // REQUIRES: it is about a member or nobody; shared resources come before those that refer to them.
   [[nodiscard]] IntakeOutcome write(Version version, bool is_repeat);
   [[nodiscard]] IntakeOutcome remove(const std::string& name, Known::State state = Known::State::deleted);
-  // Says whether references to a known Patient or medicine are refused.
+  // Says whether references to a known Patient or medicine are refused, or the moving and deleting of anything else by its id.
   void set_disputed(const std::string& name, bool is_disputed);
   // Says whether a name has a record of this member that is neither erased, withdrawn nor waiting for new keys.
   [[nodiscard]] bool can_correct(const std::string& name, const Subject& subject);

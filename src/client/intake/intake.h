@@ -33,6 +33,7 @@ enum class IntakeAction : std::uint8_t {
   add,     // leaves the earlier document; the name counts for this patient alone
   unsupported,
   unsupported_precondition,
+  unresolvable,  // is refused, because it may refer to an entry whose type or id cannot be read
 };
 
 // One FHIR R4 resource, or the order to delete one. It is recognised by its id, else by an identifier, else by its content.
@@ -78,6 +79,7 @@ struct IntakeOutcome {
   std::string why{};       // for the sender; it may quote the input, so it is not for logs
   std::string location{};  // "Observation/7", or "Binary/…" for a document
   bool is_update = false;  // it corrected or withdrew an earlier version
+  bool needs_staff = false;  // whether or not it was stored, it has not done what the sender meant
 };
 
 // Is used by one thread at a time. Any number may work at once, each with a client of its own.

@@ -1,5 +1,9 @@
 #include "client/intake/order_index.h"
 
+#include <cctype>
+
+#include "core/base/shown_text.h"
+
 namespace caduceus::intake {
 namespace {
 
@@ -14,10 +18,66 @@ void keep_holders(NodeRows& rows, const std::string& number, const std::vector<H
   rows.put(rows.key_of(number), List<Holder, Holder::most>{{latest.begin(), latest.end()}});
 }
 
+Bytes32 stated_key(const NodeRows& rows, const Subject& subject, const std::string& number) {
+  return rows.key_of("stated " + to_hex(subject.digest) + number);
+}
+
+bool mentions_number(std::string_view text, const std::string& number) {
+  const auto is_boundary = [&](std::size_t at) { return at >= text.size() || std::isalnum(static_cast<unsigned char>(text[at])) == 0; };
+  for (std::size_t at = text.find(number); at != std::string_view::npos; at = text.find(number, at + 1)) {
+    if (is_boundary(at - 1) && is_boundary(at + number.size())) return true;
+  }
+  return false;
+}
+
+// The index lacks what other sources and earlier releases have stored, so only the member's records can rule a number out.
+// Says true if they are too many or too large to read.
+Result<bool> may_be_in_records(const OwnNode& node, const Identity& member, const std::set<std::string>& numbers) {
+  constexpr std::size_t most_requests = 256, most_bytes = 16U << 20U;
+  std::size_t requests = 0, bytes = 0;
+  for (roles::ListSystemRecords question{member}; ++requests <= most_requests;) {
+    TRY(const auto page, node.ask_for_sender(question));
+    for (const auto& [id, size] : page.first.items) {
+      bytes += size;
+      if (++requests > most_requests || bytes > most_bytes) return true;
+      TRY(const roles::RawBytes read, node.ask_for_sender(roles::ReadSystemRecord{id, 0}));
+      const auto is_mentioned = [&](const std::string& number) { return mentions_number(as_text(read.value), number); };
+      if (read.value.size() < size || std::ranges::any_of(numbers, is_mentioned)) return true;
+    }
+    question.cursor = page.second;
+    if (question.cursor.value.empty()) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
-std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders) {
+void check_withdrawals(NodeRows& rows, const SentOrders& orders, const Subject& subject, Language language, IntakeOutcome& outcome) {
+  const auto is_stated = [&](const std::string& number) { return rows.get<bool>(stated_key(rows, subject, number)); };
+  std::set<std::string> unknown;
+  bool misses_all = orders.only_withdraws;
+  for (const std::set<std::string>& numbers : orders.withdrawn) {
+    if (std::ranges::any_of(numbers, is_stated)) {
+      misses_all = false;
+    } else {
+      unknown.insert(numbers.begin(), numbers.end());
+    }
+  }
+  if (unknown.empty()) return;
+  const Failure why("no order {0} is known for this patient: check the number, and withdraw the order under the right one"_t,
+                    {shown_text(*unknown.begin(), 80)});
+  outcome.code = "nothing_withdrawn";
+  outcome.why = clinical::joined({explained(outcome.status, {}, why, language).why, outcome.why}, "; ");
+  outcome.needs_staff = misses_all && !may_be_in_records(rows.node(), *subject.member, unknown).value_or(true);
+}
+
+std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders, const Subject& subject) {
   std::vector<Bytes32> keys;
+  const auto add_stated = [&](const std::string& number) {
+    if (subject.member) keys.push_back(stated_key(rows, subject, number));
+  };
+  std::ranges::for_each(orders.stated, add_stated);
+  for (const auto& numbers : orders.withdrawn) std::ranges::for_each(numbers, add_stated);
   const auto add = [&](const std::string& number) { keys.push_back(rows.key_of(number)); };
   for (const SentOrder& one : orders.all) std::ranges::for_each(one.numbers, add);
   for (const auto& one : orders.reported) add(one.first);
@@ -27,7 +87,8 @@ std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders) 
 std::vector<OrderHolder> order_holders(NodeRows& rows, const std::string& number) { return holders_under<OrderHolder>(rows, number); }
 std::vector<ResultHolder> result_holders(NodeRows& rows, const std::string& number) { return holders_under<ResultHolder>(rows, number); }
 
-void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Bytes32& person) {
+void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Subject& subject, const Bytes32& person) {
+  for (const std::string& number : orders.stated) rows.put(stated_key(rows, subject, number), true);
   std::map<std::string, std::vector<OrderHolder>> changed;
   for (std::size_t i = 0; i < orders.all.size(); ++i) {
     const auto [row, is_new] = changed.try_emplace(orders.all[i].numbers.front());

@@ -3,6 +3,7 @@
 
 #include "client/intake/node_rows.h"
 #include "client/intake/sent_orders.h"
+#include "client/intake/subject.h"
 
 namespace caduceus::intake {
 
@@ -31,10 +32,13 @@ struct ResultHolder {
 };
 
 // Returns the keys of the rows that the functions below read.
-[[nodiscard]] std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders);
+[[nodiscard]] std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders, const Subject& subject);
 [[nodiscard]] std::vector<OrderHolder> order_holders(NodeRows& rows, const std::string& number);
 [[nodiscard]] std::vector<ResultHolder> result_holders(NodeRows& rows, const std::string& number);
 // Adds a message that was just written.
-void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Bytes32& person);
+void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Subject& subject, const Bytes32& person);
+// Adds `nothing_withdrawn` to the outcome of a member's message if it withdraws an order that this source has not stated.
+// REQUIRES: index_orders() has added the message.
+void check_withdrawals(NodeRows& rows, const SentOrders& orders, const Subject& subject, Language language, IntakeOutcome& outcome);
 
 }  // namespace caduceus::intake

@@ -74,7 +74,8 @@ Failure failure_of(const fhir::Issue& issue) {
 
 Result<void> read_document_bundle(const std::string& json, SentEntry& entry) {
   if (fhir::text_member(json, "type") != "document") return failure("a bundle within a bundle must be a document: send it by itself"_t);
-  TRY_VOID(formats::read_strictly(json));
+  TRY(const auto sent, formats::read_strictly(json));
+  for (const std::string_view one : sent.front().entries) TRY_VOID(formats::check_labels(fhir::member_json(one, "resource")));
   auto imported = fhir::import_bundle(as_bytes(json));
   if (!imported) return tl::unexpected(Failure::of(imported.error()));
   if (!imported->refused.empty()) return tl::unexpected(failure_of(imported->refused.front().outcome.issues.front()));
@@ -116,12 +117,14 @@ Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::Versio
   resource.id = fhir::text_member(given.resource, "id");
   if (given.action == Action::unsupported_precondition) return tl::unexpected(fhir::unsupported_precondition());
   TRY_VOID(read_target(given.target, entry));
+  if (given.action == Action::unresolvable) return tl::unexpected(unresolvable_reference());
   if (resource.type == "Bundle") {
     TRY_VOID(read_document_bundle(given.resource, entry));
   } else {
     const fhir::Examined examined = fhir::examine_resource(given.resource);
     if (examined.resource.is_object()) version.add(examined.resource);
     if (!examined.is_readable()) return tl::unexpected(failure_of(examined.issues.front()));
+    TRY_VOID(formats::check_labels(given.resource));
     if (!examined.issues.empty()) entry.flaw = failure_of(examined.issues.front()).message;
     const std::string id = resource.id;
     resource = fhir::read_resource(examined.resource, given.resource);
@@ -137,6 +140,7 @@ Result<void> read_entry(const IntakeEntry& given, SentEntry& entry, fhir::Versio
 std::string refusal_code(Action action, const Failure& why) {
   if (action == Action::unsupported_precondition) return fhir::precondition_reason;
   if (formats::is_undecodable(why)) return "charset";
+  if (action == Action::unresolvable) return "reference_ambiguous";
   return action == Action::unsupported ? "write_only" : formats::is_about_another(why) ? "patient_other" : "invalid";
 }
 
@@ -167,7 +171,58 @@ IntakeEntry entry_in_bundle(std::string_view json, const std::string& labels) {
   return entry;
 }
 
+// A resource without an id may have it under a misspelt key.
+bool has_unread_id(const std::string& json, const std::string& type) {
+  if (!clinical::is_among(fhir::member_json(json, "id"), {"", "null", R"("")"})) return true;
+  return std::ranges::any_of(fhir::examine_resource(json).issues,
+                             [&](const fhir::Issue& one) { return one.code == "structure" && one.expression == type; });
+}
+
+void mark_unresolvable(std::vector<IntakeEntry>& all) {
+  UnreadNames unread;
+  std::vector<fhir::Accepted> named;
+  for (const IntakeEntry& one : all) {
+    if (auto name = unread.add(one)) named.push_back(*std::move(name));
+  }
+  if (unread.empty()) return;
+  fhir::References inside;
+  for (const fhir::Accepted& one : named) inside.add(one, 0);
+  for (IntakeEntry& one : all) {
+    if (one.action >= Action::unsupported || one.resource.empty() || fhir::type_of(one.resource) == "Bundle") continue;
+    std::ignore = fhir::with_references(fhir::without_white_space(one.resource), [&](const std::string& reference, bool is_url) {
+      if (!is_url && unread.may_have(reference) && !inside.find(reference, one.full_url)) one.action = Action::unresolvable;
+      return std::optional<std::string>();
+    });
+  }
+}
+
 }  // namespace
+
+Failure unresolvable_reference() {
+  return Failure("it may refer to an entry whose resourceType or id cannot be read: correct that entry, and send both again"_t);
+}
+
+std::optional<fhir::Accepted> UnreadNames::add(const IntakeEntry& given) {
+  if (given.action == Action::remove || given.action == Action::unsupported) return std::nullopt;
+  SentEntry entry{given.action};
+  entry.sent.full_url = given.full_url;
+  fhir::Resource& resource = entry.sent.resource;
+  resource.type = fhir::type_of(given.resource);
+  const bool has_type = fhir::is_resource_type(resource.type);
+  if (has_type && resource.type != "Patient" && !may_name_shared(resource.type)) return std::nullopt;
+  resource.id = fhir::text_member(given.resource, "id");
+  if (read_target(given.target, entry) && (!resource.id.empty() || !has_unread_id(given.resource, resource.type))) return entry.sent;
+  types_.insert(has_type ? resource.type : "");
+  return std::nullopt;
+}
+
+bool UnreadNames::may_have(std::string_view reference) const {
+  reference = reference.substr(0, reference.find("/_history/"));
+  if (empty() || reference.find('?') != std::string_view::npos || reference.find('/') == std::string_view::npos) return false;
+  reference = reference.substr(0, reference.rfind('/'));
+  const std::string type(reference.substr(reference.rfind('/') + 1));
+  return (type == "Patient" || may_name_shared(type)) && (types_.contains("") || types_.contains(type));
+}
 
 bool is_resource_id(std::string_view id) {
   constexpr std::size_t longest = 256;  // R4 allows 64, which large EHRs exceed
@@ -236,6 +291,7 @@ Result<std::vector<IntakeEntry>> intake_entries(std::string_view json) {
     const std::string labels = fhir::wrapper_labels(one);
     for (const std::string_view entry : entries) all.push_back(intake::entry_in_bundle(entry, labels));
   }
+  intake::mark_unresolvable(all);
   return all;
 }
 

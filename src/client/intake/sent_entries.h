@@ -36,6 +36,22 @@ struct SentEntries {
   [[nodiscard]] std::optional<std::size_t> find(const std::string& reference, const SentEntry& from) const;
 };
 
+// Remembers the entries of a bundle or an export whose type or id cannot be read. A reference that leads nowhere else may mean
+// one of them, so it must not get what an earlier bundle has stored under that name.
+class UnreadNames {
+ public:
+  // Returns the type and id of a Patient or a shared resource, if they can be read.
+  std::optional<fhir::Accepted> add(const IntakeEntry& given);
+  [[nodiscard]] bool empty() const { return types_.empty(); }
+  // Says whether a reference names, by its id, a Patient or a shared resource that may be among them.
+  [[nodiscard]] bool may_have(std::string_view reference) const;
+
+ private:
+  std::set<std::string> types_;  // an empty one may be any
+};
+
+// Says why an entry with IntakeAction::unresolvable is refused.
+[[nodiscard]] Failure unresolvable_reference();
 // Returns the alias that a conditional or an absolute reference asks for; empty for any other.
 [[nodiscard]] std::string alias_in(const std::string& reference);
 [[nodiscard]] bool is_resource_id(std::string_view id);

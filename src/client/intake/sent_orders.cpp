@@ -95,6 +95,29 @@ std::optional<SentOrder> sent_medicine(const v2::Translation& message, v2::Segme
                    is_prescription};
 }
 
+bool is_withdrawal(v2::Segments order) {
+  const auto all_have = [&](std::string_view name, std::size_t field, std::initializer_list<std::string_view> codes) {
+    return !v2::first_named(order, name).text.empty() &&
+           std::ranges::all_of(order, [&](const v2::Segment& one) { return one.name() != name || is_among(one[field].code(), codes); });
+  };
+  if (order.front().name() != "ORC") return order.front().name() == "OBR" && all_have("OBX", 11, {"W", "D"});
+  const auto is_detail = [](const v2::Segment& one) { return is_among(one.name(), {"OBR", "RQD", "ODS", "ODT"}); };
+  return all_have("RXA", 21, {"D"}) || (v2::prescription_status(order.front()) == "cancelled" && std::ranges::none_of(order, is_detail));
+}
+
+void add_numbers(SentOrders& orders, v2::Segments order, const v2::Segment& orc) {
+  const v2::Segment& head = order.front();
+  std::set<std::string> numbers;
+  if (head.name() != "TXA") numbers = {head[2].code(), head[3].code(), orc[2].code(), orc[3].code()};
+  numbers.erase("");
+  if (!numbers.empty() && is_withdrawal(order)) {
+    orders.withdrawn.push_back(std::move(numbers));
+  } else {
+    orders.stated.merge(numbers);
+    orders.only_withdraws = false;
+  }
+}
+
 // `head` is what precedes the first order.
 bool has_other_content(v2::Segments head, v2::Segments all, bool has_medicines) {
   const auto has = [](v2::Segments segments, std::initializer_list<std::string_view> names) {
@@ -137,11 +160,13 @@ SentOrders orders_in(std::string_view message, const formats::Decoding& decoding
     return has_medicines ? one.name() == "ORC" : is_among(one.name(), {"OBR", "TXA"});
   };
   orders.has_more = has_other_content({all.begin(), std::ranges::find_if(all, begins_order)}, all, has_medicines);
+  orders.only_withdraws = !orders.has_more;
   for (auto one = all.begin() + 1; one != all.end(); ++one) {
     if (!begins_order(*one)) continue;
     const v2::Segments segments(one, std::find_if(one + 1, all.end(), begins_order));
     const v2::Segment& orc = std::prev(one)->name() == "ORC" ? *std::prev(one) : none;
     add_reported(orders, *parsed, segments, orc);
+    add_numbers(orders, segments, has_medicines ? none : orc);
     if (auto order = has_medicines ? sent_medicine(header, segments) : sent_order(header, segments, orc)) {
       orders.all.push_back(*std::move(order));
     } else if (parsed->type() != "MDM" || !v2::first_named(segments, "OBX").text.empty()) {

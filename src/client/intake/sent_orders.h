@@ -34,6 +34,9 @@ struct SentOrders {
   std::set<std::pair<std::string, Bytes32>> reported{};  // the number and a digest of the time of each OBR, even a cancelled one
   bool revises = false;  // a status says that something is corrected, deleted or cancelled
   std::set<std::string> threads{};  // the results, prescriptions and documents that it begins or continues; also of a CDA document
+  std::set<std::string> stated{};  // the placers' and fillers' numbers of the orders that it does not withdraw
+  std::vector<std::set<std::string>> withdrawn{};  // those of each order that it withdraws
+  bool only_withdraws = false;
 };
 
 // A message without results, documents, medicines or vaccinations gives only threads.

@@ -89,6 +89,22 @@ bool is_unwanted(Filing& filing, const Version& version) {
   return version.action == IntakeAction::add || (!is_stored(version.name) && !is_stored(version.replaces));
 }
 
+// Says whether a version would move or delete a resource by an id that has also come for another patient.
+bool has_ambiguous_id(Filing& filing, const Version& version) {
+  if (version.name.empty() || version.is_found_by_condition || version.name.starts_with("Patient/")) return false;
+  const Subject* const subject = version.subject;
+  if (subject != nullptr && subject->verdict.status == Status::refused) return false;
+  const Known row = filing.known(version.name);
+  if (!row.is_disputed || row.subject == Bytes32{}) return false;
+  return subject == nullptr || !(filing.is_about(version.name, subject) || filing.is_misfiled(version.name, *subject) ||
+                                 filing.is_likely_about(version.name, *subject));
+}
+
+// The id of a patient's resource stays ambiguous, since the other patient's resource is still there.
+bool settles_dispute(const Known& row, const Version& version) {
+  return row.is_disputed && !version.may_share_name && (version.subject == nullptr || version.name.starts_with("Patient/"));
+}
+
 bool is_further_measurement(NodeRows& rows, const SentOrders& orders) {
   return !orders.revises && !orders.reported.empty() && std::ranges::all_of(orders.reported, [&](const auto& one) {
     const std::vector<ResultHolder> holders = result_holders(rows, one.first);
@@ -129,6 +145,7 @@ IntakeOutcome with_move(IntakeOutcome outcome, Move move, Language language) {
         "{0}; it also stays in another patient's chart, from which it cannot be withdrawn safely: cancel it for the wrong patient"_t,
         {own});
     outcome.code = "move_not_followed";
+    outcome.needs_staff = true;
   }
   outcome.why = explained(outcome.status, {}, why, language).why;
   return outcome;
@@ -238,8 +255,9 @@ bool Versions::identify(const SentEntry& entry, Version& version, std::vector<st
   version.essence = essence_of(entry, version);
   const bool is_certain = name_as_ending(entry, version, std::move(endable));
   if (version.name.empty()) version.name = chosen_name(entry, version);
-  // Only a live PUT says that a short id has kept its meaning.
-  version.may_share_name = !entry.resource().id.empty() && !entry.has_unique_id() && entry.resource().type != "Patient" &&
+  // Only a live PUT says that a short id, or any id of a medicine, has kept its meaning.
+  const bool is_unique = entry.has_unique_id() && !names_medicine(version.name);
+  version.may_share_name = !entry.resource().id.empty() && !is_unique && entry.resource().type != "Patient" &&
                            (entry.action != IntakeAction::write || filing_.source().is_back_catalogue);
   if (version.may_share_name && version.subject == nullptr) keep_meanings_apart(entry, version);
   return is_certain;
@@ -281,6 +299,11 @@ IntakeOutcome Versions::disown(const Version& version) {
 IntakeOutcome Versions::take(Version version) {
   const Language language = filing_.source().language;
   const std::string name = version.name;
+  if (has_ambiguous_id(filing_, version)) {
+    const Failure why(
+        "this id has come for several patients, so nothing was changed: PUT the resource, with its patient, to the location that it was given; to withdraw it, mark it entered-in-error"_t);
+    return explained(Status::refused, "id_ambiguous", why, language);
+  }
   if (version.action == IntakeAction::remove) return name.empty() ? IntakeOutcome{Status::repeat} : filing_.remove(name);
   if (version.subject != nullptr && !version.subject->member) return disown(version);
   if (is_unwanted(filing_, version)) {
@@ -304,7 +327,7 @@ IntakeOutcome Versions::take(Version version) {
   const bool moves = is_there && row.record && version.action == IntakeAction::write && !filing_.is_about(name, version.subject);
   const bool keeps_earlier = !is_repeat && would_hide_entries(version);
   version.keeps_earlier = keeps_earlier;
-  const bool ends_dispute = row.is_disputed && !is_old && !version.may_share_name;
+  const bool ends_dispute = !is_old && settles_dispute(row, version);
   IntakeOutcome outcome = write_labelled(filing_, labels_, std::move(version), is_repeat);
   if (keeps_earlier && outcome.status == Status::written && outcome.code != "label_not_inherited") {
     const Failure why(
@@ -472,7 +495,8 @@ IntakeOutcome Versions::take_document(const IntakeDocument& document, const Vers
   const Move by_ids = move_by_ids(document, version), by_orders = move_by_orders(document.orders, subject, person);
   if (outcome.status == Status::written) {
     correct_results(document.orders, outcome.location, subject);
-    index_orders(rows_, document.orders, outcome.location, person);
+    index_orders(rows_, document.orders, outcome.location, subject, person);
+    if (!filing_.source().is_back_catalogue) check_withdrawals(rows_, document.orders, subject, filing_.source().language, outcome);
   }
   return with_move(std::move(outcome), std::max(by_ids, by_orders), filing_.source().language);
 }
@@ -487,7 +511,7 @@ std::vector<IntakeOutcome> Versions::take(std::span<const IntakeDocument> docume
     names.push_back(versions.emplace_back(version_of(document, digests[i], subjects[i])).name);
     const std::string key = document.key + released_key(document.number);
     keys.push_back(messages.emplace_back(hash({rows_.key_of(document.message), subjects[i].digest, as_bytes(key)})));
-    std::ranges::copy(order_keys(rows_, document.orders), std::back_inserter(keys));
+    std::ranges::copy(order_keys(rows_, document.orders, subjects[i]), std::back_inserter(keys));
     if (document.number.empty()) continue;
     names.push_back(document_name(number_key(document.number)));
     names.push_back(document_name(released_key(document.number)));

@@ -2,12 +2,14 @@
 #include "client/hospital/session/patient_numbers.h"
 #include "client/intake/sent_documents.h"
 #include "client/intake/sent_entries.h"
+#include "client/words/messages.h"
 #include "core/clinical/select/proposal.h"
 #include "core/clinical/text/charset.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/narrative.h"
 #include "host/fhir/preconditions.h"
 #include "host/formats/any_file.h"
+#include "host/formats/common/json_syntax.h"
 #include "host/formats/common/labelled_file.h"
 #include "host/formats/common/strict_reading.h"
 #include "host/formats/common/text_decoding.h"
@@ -240,8 +242,11 @@ FhirResult<HttpResponse> answer_write(const FeedCall& call) {
     return write_documents(call, formats::read_any(formats::FileGroup{request.body}, {.charset = charset_of_file(call)}),
                            request.security_context, declared.substr(0, declared.find(';')));
   }
-  if (type.empty())
-    return tl::unexpected(FhirRefusal{400, "structure", say(request.language, "the body is not a FHIR resource in UTF-8 JSON"_t), {}, {}});
+  if (type.empty()) {
+    std::string why = say(request.language, "the body is not a FHIR resource in UTF-8 JSON"_t);
+    if (const auto syntax = formats::check_fhir_syntax(call.json); !syntax) why += " (" + in_words(request.language, syntax.error()) + ")";
+    return tl::unexpected(FhirRefusal{400, "structure", std::move(why), {}, {}});
+  }
   const bool is_at_its_type = type == (request.path.empty() ? "Bundle" : request.path.front());
   if (is_at_its_type && type == "Binary") return write_binary_resource(call);
   return is_at_its_type && is_list && request.method == "POST" ? write_bundle(call) : write_resource(call);

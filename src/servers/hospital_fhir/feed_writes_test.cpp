@@ -218,7 +218,65 @@ TEST_F(SendersNamesTest, AnIdentifierOrAPutNamesWhatIsWithdrawn) {
   http.headers.clear();
   EXPECT_EQ(post_latex(numbered + in_error), "200 written");
   EXPECT_EQ(charted(), "");
-  EXPECT_EQ(send("PUT", "AllergyIntolerance/19", latex(to_nora + in_error)), "201 written");
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/19", latex(to_nora + in_error)), "422 refused");
+  EXPECT_EQ(imported(latex(to_nora + ",'id':'19'" + in_error)), "");
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/19", latex(to_nora + in_error)), "200 repeat");
+}
+
+TEST_F(SendersNamesTest, TheNameOfADamagedEntryDoesNotFallBackToAnEarlierBundle) {
+  EXPECT_EQ(transact({person("7", ",'id':'105'"), medicine("Warfarin")}), "200");
+  for (const std::string& damaged : {std::string("{'resourceType':'Patent','id':'105'}"), std::string("{'id':'105'}"),
+                                     person("9", ",'id':105", "Siv Dahl"), person("9", ",'Id':'105'", "Siv Dahl")}) {
+    EXPECT_EQ(transact({damaged, latex(to_id("105"))}), "422") << damaged;
+    EXPECT_EQ(imported(collection(damaged, latex(to_id("105")))), "reference_ambiguous") << damaged;
+  }
+  EXPECT_EQ(imported(collection("{'resourceType':'Medicaton','id':'1'}", order("a", "Medication/1"))), "reference_ambiguous");
+  EXPECT_EQ(charted() + medicines(), "");
+  EXPECT_EQ(imported(collection("{'resourceType':'Patent'}", latex(to_nora))), "");
+  EXPECT_EQ(transact({person("9", {}, "Siv Dahl"), latex(to_id("105"))}), "200");
+}
+
+TEST_F(SendersNamesTest, AnIdOfTwoPatientsMovesAndDeletesNothing) {
+  const std::string others = latex("{'reference':'Patient?identifier=urn:mrn|99'},'id':'k'");
+  EXPECT_EQ(post_latex(",'id':'k'"), "201 written");
+  EXPECT_EQ(send("POST", "AllergyIntolerance", others), "202 not_member");
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/k", latex(to_nora + ",'criticality':'high'")), "200 written");
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/k", others), "422 refused");
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/k", latex("{'reference':'Patient?identifier=urn:mrn|8'}")), "422 refused");
+  EXPECT_EQ(send("DELETE", "AllergyIntolerance/k"), "422 refused");
+  EXPECT_THAT(journal_of("ehr"), testing::Each(testing::StartsWith("id_ambiguous")));
+  EXPECT_EQ(charted(), "Latex");
+  EXPECT_EQ(send("PUT", "AllergyIntolerance/k", latex(to_nora + in_error)), "200 written");
+  EXPECT_EQ(charted(), "");
+}
+
+TEST_F(SendersNamesTest, APostedMedicineWithAUuidChangesNoOtherOrder) {
+  const std::string id = "11111111-1111-4111-8111-111111111111";
+  for (const std::string text : {"Digoxin", "Lithium"}) {
+    std::string one = medicine(text);
+    one.replace(one.find("'1'") + 1, 1, id).append(",'fullUrl':'urn:uuid:").append(id).append("'");
+    EXPECT_EQ(transact({one, order(text, "urn:uuid:" + id)}), "200");
+  }
+  EXPECT_THAT(medicines(), has_both("Digoxin", "Lithium"));
+}
+
+TEST_F(SendersNamesTest, LabelsThatCannotBeReadAreRefused) {
+  for (const char* const meta : {",'meta':{'security':[{'cod':'NOPAT'}]}", ",'meta':{'securty':[{'code':'NOPAT'}]}",
+                                 ",'meta':{'scurity':[{'code':'NOPAT'}]}", ",'meta':{'security':[{'code':7}]}"}) {
+    EXPECT_EQ(transact({latex(to_nora)}, meta), "400") << meta;
+    EXPECT_EQ(post_latex(meta), "400 refused") << meta;
+  }
+  EXPECT_THAT(current(), ElementsAre());
+  EXPECT_EQ(post_latex(",'meta':{'project':'p','tag':[{'code':'a'}]}"), "201 written invalid");
+}
+
+TEST_F(FeedWritesTest, ACutBundleIsRefusedWithItsLine) {
+  const std::string json = R"({"resourceType":"Bundle","entry":[{"reso)";
+  http.method = "POST";
+  const FhirRequest request = read_request(http, "", "http://h1.example/fhir/R4", Language::english);
+  const auto done = answer_write({http, request, json, node});
+  ASSERT_FALSE(done);
+  EXPECT_THAT(done.error().text, testing::HasSubstr("broken at line 1"));
 }
 
 TEST_F(FeedWritesTest, AfterLeavingOnlyCorrectionsAreStoredAndARepeatWithdrawsNothing) {

@@ -35,9 +35,9 @@ Verdict refusal_with(const std::string& code, const std::string& why) {
 
 Result<Verdict> verdict_on(const IntakeOutcome& outcome) {
   using Status = IntakeOutcome::Status;
-  // Staff have to act on this one, and only errors reach their queue.
-  if (outcome.code == "move_not_followed") return Verdict{Verdict::Kind::invalid, outcome.code, outcome.why};
-  if (outcome.code == "moved" || outcome.code == "number_reused") {
+  // Only errors reach the staff's queue.
+  if (outcome.needs_staff) return Verdict{Verdict::Kind::invalid, outcome.code, outcome.why};
+  if (clinical::is_among(outcome.code, {"moved", "number_reused", "nothing_withdrawn"})) {
     const char* const own = outcome.status == Status::written      ? "stored "
                             : outcome.status == Status::unresolved ? "unresolved "
                                                                    : "not_member ";

@@ -235,6 +235,22 @@ TEST_F(MllpReceiverTest, APrescriptionThatCannotLeaveAloneIsRefused) {
   EXPECT_EQ(charted(), "Latex");
 }
 
+TEST_F(MllpReceiverTest, AWithdrawalUnderAnUnknownNumberIsStoredAndReported) {
+  EXPECT_EQ(send("ORM^O01", "ORC|NW|50071\rRXO|^Digoxin|0.25||mg"), "AA stored");
+  EXPECT_EQ(send("RDE^O11", "ORC|CA|50701"), "AE nothing_withdrawn");
+  EXPECT_EQ(send("VXU^V04", "ORC|RE||60091\rRXA|0|1|20240301||141^Influenza^CVX|0.5|mL|||||||||||||CP|D"), "AE nothing_withdrawn");
+  EXPECT_EQ(send("ORU^R01", potassium_of("Z9", "5.9", "W")), "AE nothing_withdrawn");
+  EXPECT_EQ(current().size(), 4U);
+  EXPECT_EQ(send("ORU^R01", potassium_of("Z7", "4.1") + "\r" + potassium_of("Z8", "5.9", "D")), "AA stored nothing_withdrawn");
+  EXPECT_EQ(send("RDE^O11", "ORC|CA|50071"), "AA stored");
+  EXPECT_EQ(charted(clinical::Section::medicines), "");
+}
+
+TEST_F(MllpReceiverTest, AWithdrawalOfAnOrderOutsideTheIndexGetsOnlyAWarning) {
+  EXPECT_EQ(take({"ehr"}, file_of(message("ORM^O01", "ORC|NW|50071\rRXO|^Digoxin|0.25||mg"))), IntakeOutcome::Status::written);
+  EXPECT_EQ(send("RDE^O11", "ORC|CA|50071"), "AA stored nothing_withdrawn");
+}
+
 TEST_F(MllpReceiverTest, AMisspeltSegmentIsStoredAsUnread) {
   EXPECT_EQ(send("ADT^A08", "NK1|1|Vik^Per\rZPI|1"), "AA nothing_clinical");
   EXPECT_EQ(send("ADT^A08", "ALI|1||Latex"), "AA stored");

@@ -27,6 +27,7 @@ const WordsByName& envelope_members() {
       {"entry", {"id", "extension", "modifierExtension", "link", "fullUrl", "resource", "search", "request", "response"}},
       {"request", {"id", "extension", "modifierExtension", "method", "url", "ifNoneMatch", "ifModifiedSince", "ifMatch", "ifNoneExist"}},
       {"meta", {"id", "extension", "versionId", "lastUpdated", "source", "profile", "security", "tag"}},
+      {"label", {"id", "extension", "system", "version", "code", "display", "userSelected", "coding", "text"}},
       {"securityContext", {"id", "extension", "reference", "type", "identifier", "display"}}};
   return all;
 }
@@ -43,7 +44,8 @@ const WordsByName& envelope_codes() {
 std::string_view value_openings(std::string_view name) {
   if (name == "entry") return "[";
   if (clinical::is_among(name, {"meta", "resource", "request", "securityContext"})) return "{n";
-  return clinical::is_among(name, {"type", "fullUrl", "method", "url", "ifNoneExist", "contentType", "data", "reference"}) ? "\"n" : "";
+  return clinical::is_among(name, {"type", "fullUrl", "method", "url", "ifNoneExist", "contentType", "data", "reference", "code"}) ? "\"n"
+                                                                                                                                   : "";
 }
 
 tl::unexpected<Failure> wrong_type_at(const std::string& place, std::string_view value) {
@@ -51,9 +53,20 @@ tl::unexpected<Failure> wrong_type_at(const std::string& place, std::string_view
   return failure("{0}: {1} is of a type that R4 does not have here"_t, {place, kind != nullptr ? kind : shown_text(value, 20)});
 }
 
+Result<void> check_envelope(std::string_view object, std::string_view part, const std::string& place);
+
+// Takes all that clinical::security_labels() understands: codes, Codings and CodeableConcepts, with or without their list.
+Result<void> check_label_list(std::string_view list, const std::string& place) {
+  for (const std::string_view one : fhir::elements_of(list, SIZE_MAX).value_or(std::vector{list})) {
+    if (one != "null" && !one.starts_with('"')) TRY_VOID(check_envelope(one, "label", place));
+  }
+  return {};
+}
+
 Result<void> check_envelope_value(const fhir::Member& member, std::string_view part, const std::string& place) {
   const std::string_view openings = value_openings(member.name);
   if (!openings.empty() && openings.find(member.value.front()) == std::string_view::npos) return wrong_type_at(place, member.value);
+  if (member.name == "security" || member.name == "coding") return check_label_list(member.value, place);
   const auto codes = part == "securityContext" ? envelope_codes().end() : envelope_codes().find(member.name);
   const auto code = codes == envelope_codes().end() ? std::nullopt : fhir::unquoted_json(member.value);
   if (code && std::ranges::count(codes->second, *code) == 0)
@@ -131,6 +144,23 @@ Result<std::vector<SentResource>> read_strictly(std::string_view text) {
     TRY(resource.entries, checked_entries(one, "Bundle"));
   }
   return all;
+}
+
+Result<void> check_labels(std::string_view resource) {
+  const auto members = [](std::string_view object) { return fhir::members_of(object, SIZE_MAX).value_or(std::vector<fhir::Member>()); };
+  for (const bool is_meta : {false, true}) {
+    for (const fhir::Member& one : members(is_meta ? fhir::member_json(resource, "meta") : resource)) {
+      const std::string name = shown_text(one.name, 64);
+      // Servers add members of their own to meta, but those have no codes.
+      const bool may_be_labels =
+          clinical::lower_case(name).starts_with("secur") || (is_meta && one.value.find(R"("code")") != std::string_view::npos);
+      if (!may_be_labels || clinical::is_among(name, {"securityContext", "tag", "extension"}) || name.starts_with('_')) continue;
+      const std::string place = shown_text(fhir::type_of(resource), 64) + (is_meta ? ".meta" : "");
+      if (name != "security" && name != "securityLabel") return failure("{0}: R4 has no '{1}' here"_t, {place, name});
+      TRY_VOID(check_label_list(one.value, clinical::joined({place, name}, ".")));
+    }
+  }
+  return {};
 }
 
 Result<void> check_binary(std::string_view binary) {
