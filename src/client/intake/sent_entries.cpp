@@ -74,8 +74,7 @@ Failure failure_of(const fhir::Issue& issue) {
 
 Result<void> read_document_bundle(const std::string& json, SentEntry& entry) {
   if (fhir::text_member(json, "type") != "document") return failure("a bundle within a bundle must be a document: send it by itself"_t);
-  TRY(const auto sent, formats::read_strictly(json));
-  for (const std::string_view one : sent.front().entries) TRY_VOID(formats::check_labels(fhir::member_json(one, "resource")));
+  TRY_VOID(formats::check_whole_file(json));
   auto imported = fhir::import_bundle(as_bytes(json));
   if (!imported) return tl::unexpected(Failure::of(imported.error()));
   if (!imported->refused.empty()) return tl::unexpected(failure_of(imported->refused.front().outcome.issues.front()));

@@ -156,12 +156,11 @@ bool lacks_patient(const std::string& type, const json& resource) {
   return std::ranges::none_of(read_resource(resource, {}).patients, &PatientLink::is_about);
 }
 
-// An unknown key is minor, unless it may be a misspelling of a security label or of the patient. `member` is the resource's own
+// An unknown key is minor, unless it may be a misspelling of the patient. `member` is the resource's own
 // member within which it stands, if any.
 Issue unknown_key(const json& wrapped, const std::string& path, const std::string& member, const std::string& key) {
   const std::string& type = wrapped.begin().key();
   const Message what("{0}: R4 has no '{1}' here"_t, {path, key});
-  if (member == "meta") return {"structure", Message("{0}, so a security label may be lost: correct or remove that key"_t, {what}), path};
   if ((member.empty() || is_about(type, member)) && lacks_patient(type, wrapped.front()))
     return {"structure", Message("{0}, and the resource names no patient: correct that key, or name the patient"_t, {what}), path};
   return {"structure", what, path, true};

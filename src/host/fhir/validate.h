@@ -30,9 +30,8 @@ struct Examined {
 };
 // The same, for what real systems write. Minor are: long ids and other values written wrongly, null and empty ones,
 // codes that R4 does not have, members that it does not have or that are missing, and whatever is wrong with a
-// contained resource. Not minor are: missing whom it is about, an unknown member in `meta` or where the patient is missing,
-// an object for a list, a result (Observation.valueTime)
-// written wrongly, and a text longer than R4 allows.
+// contained resource. Not minor are: missing whom it is about, an unknown member where the patient is missing, an object for a list,
+// a result (Observation.valueTime) written wrongly, and a text longer than R4 allows.
 [[nodiscard]] Examined examine_resource(std::string_view text);
 
 // Returns the tables that tools/fhir_schema.mjs makes of R4's definitions.

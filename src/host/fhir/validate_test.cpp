@@ -154,8 +154,7 @@ TEST(validate, what_is_broken_beside_the_point_is_minor) {
   EXPECT_TRUE(patient(R"("id":"p_1","_":5,"active":"true","maritalStatus":null)"));
   EXPECT_TRUE(patient(R"("name":[null,{"given":["Maren",""]}],"telecom":[{"rank":"1"}])"));
   EXPECT_FALSE(patient(R"("name":{"family":"Li"})"));
-  EXPECT_FALSE(patient(R"("meta":{"securty":[{"code":"R"}]})"));
-  EXPECT_FALSE(patient(R"("meta":{"security":[{"cod":"R"}]})"));
+  EXPECT_TRUE(patient(R"("meta":{"author":{"reference":"Practitioner/1"}})"));
   EXPECT_FALSE(patient("\"id\":\"" + std::string(most_string_size + 1, 'a') + "\""));
   EXPECT_TRUE(is_readable(observation(R"("contained":[{"resourceType":"ServiceRequest","status":"completed","intent":"order"},{}])")));
   EXPECT_TRUE(is_readable(observation(R"("component":[{"valueQuantity":{"value":"5"}}])")));

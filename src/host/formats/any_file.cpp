@@ -22,7 +22,7 @@ namespace caduceus::formats {
 namespace {
 
 constexpr std::size_t sniffed_size = std::size_t{64} << 10U, typed_size = 4096;
-// The code of the first refusal in a file that read_strictly() refuses.
+// The code of the first refusal in a file that check_whole_file() refuses.
 constexpr const char* damaged_file_code = "incomplete";
 
 Reading single_record(Format format, fhir::Emr record) {
@@ -63,7 +63,7 @@ Result<std::optional<Reading>> fhir_reading(std::string_view input, const ReadOp
   const bool is_sound = is_json && imported && *imported && std::ranges::none_of((*imported)->refused, is_unparsed);
   if (!is_sound && has_ascii_word(bytes, "resourceType")) TRY_VOID(check_fhir_syntax(bytes));
   if (imported && !*imported) return std::nullopt;
-  const auto whole = read_strictly(bytes);
+  const auto whole = check_whole_file(bytes);
   if (!imported && !whole && whole.error().reason.empty()) return failure(whole.error());
   TRY(auto bundle, std::move(imported));
   if (!whole) {

@@ -31,7 +31,7 @@ class FhirChart {
   [[nodiscard]] std::optional<Identity> patient(const std::string& id) const { return patient_with_id(view_, id); }
 
   // Asks the hospitals what is new in the charts in view, so that a read has every write that was acknowledged before it. A search's
-  // later pages use the listing of its first. It spends no use of a grant. Errors: needs_hospitals.
+  // later pages do not ask again. It spends no use of a grant. Errors: needs_hospitals.
   [[nodiscard]] FhirResult<void> refresh();
   // Refreshes the charts in view, and fetches the missing record with this id, or else all. All that a grant gives comes at
   // once: that is one use. What cannot be had is among the issues. Errors: needs_hospitals.

@@ -163,6 +163,15 @@ Result<void> check_labels(std::string_view resource) {
   return {};
 }
 
+Result<void> check_whole_file(std::string_view text) {
+  TRY(const auto resources, read_strictly(text));
+  for (const SentResource& one : resources) {
+    if (one.entries.empty()) TRY_VOID(check_labels(one.text));
+    for (const std::string_view entry : one.entries) TRY_VOID(check_labels(fhir::member_json(entry, "resource")));
+  }
+  return {};
+}
+
 Result<void> check_binary(std::string_view binary) {
   TRY_VOID(check_fhir_syntax(binary));
   return check_envelope(binary.substr(std::min(binary.size(), binary.find('{'))), "Binary", "Binary");

@@ -22,6 +22,9 @@ struct SentResource {
 // Refuses a resource whose security labels would be lost through a misspelt key or a wrong type.
 [[nodiscard]] Result<void> check_labels(std::string_view resource);
 
+// Applies read_strictly() and check_labels() to a text that is stored as one.
+[[nodiscard]] Result<void> check_whole_file(std::string_view text);
+
 // Applies the rules for a bundle's own members to a Binary, of which only the file is stored.
 [[nodiscard]] Result<void> check_binary(std::string_view binary);
 

@@ -51,6 +51,16 @@ TEST(strict_reading, a_damaged_file_is_refused) {
     EXPECT_THAT(why_refused(text), HasSubstr(cause)) << text.substr(0, 500);
 }
 
+TEST(strict_reading, a_file_with_a_misspelt_label_is_refused) {
+  const auto with_meta = [](const std::string& meta) {
+    return with_text(allergy_to("Latex"), R"("code")", R"("meta":)" + meta + R"(,"code")");
+  };
+  const std::string misspelt = with_meta(R"({"securty":[{"code":"R"}]})");
+  EXPECT_THAT(why_refused(misspelt), HasSubstr("no 'securty'"));
+  EXPECT_THAT(why_refused(patients_bundle(R"({"resource":)" + misspelt + "}")), HasSubstr("no 'securty'"));
+  EXPECT_TRUE(check_whole_file(with_meta(R"({"author":{"reference":"Practitioner/1"}})")));
+}
+
 TEST(strict_reading, a_damaged_attachment_is_read_as_far_as_it_goes_and_marked) {
   const std::string bundle = patients_bundle(R"({"resource":)" + allergy_to("Latex") + R"(},{"resourse":)" + allergy_to("Iodine") + "}");
   const clinical::Texts lines = lines_of_files({in_reference(bundle)});
