@@ -129,6 +129,9 @@ export const fixedFaults: Record<string, string> = {
   "A front desk's code does not return the records to keys that a thief has replaced.": `join; firstCard; feed; thiefReplacesKeys;
     feed`,
 
+  'The answer to an error report survives new keys, although its record is being erased.': `join; feed via=post kind=allergy; reportError;
+    erase by=clerk; answerError; restoreAccess`,
+
   // The hospitals' systems
   "A prescription that is sent again for the right patient leaves the wrong patient's chart.": 'join; feed via=hl7 kind=medicine; refile',
   'An imported order gets the medicine of its own bundle.': 'join; import kind=medicine; import kind=medicine',

@@ -15,7 +15,9 @@ async function noteWritten(family: Family, record: MedicalRecord, answer: Answer
   const [stores, named] = [runningStores(family, record.fact.person), answer.report?.records[0]?.hospital];
   const say = (what: string) => family.violations.push({ rule: 'not done', what, record, command: answer.command });
   if (!answer.isDone && stores.length > 0) throw new Refused(answer);
-  const hospital = stores.find((one) => one === named);
+  // A doctor may always write at their own hospital for a patient who has added it, even if it is hidden from emergencies.
+  const own = typeof record.author === 'object' && record.fact.person.links.has(record.author.hospital) ? [record.author.hospital] : [];
+  const hospital = [...stores, ...own].find((one) => one === named);
   if (hospital) {
     record.hospital = hospital;
     await noteStored(family, record);

@@ -1,8 +1,22 @@
 #include "core/roles/patient/records/patient_error_reports.h"
 
 #include "core/base/sort_by.h"
+#include "core/roles/patient/records/patient_history.h"
 
 namespace caduceus::roles::patient {
+namespace {
+
+// A hospital often erases the record that a patient has reported, and a new device then has only its number.
+std::optional<RecordName> reported_record(const WriteSet& step, const TransactionHash& htxm) {
+  std::optional<RecordName> name = step.get(records_by_hash, htxm);
+  if (name) return name;
+  step.for_each_under(listed_erasures, {}, [&](const auto& key, const ErasedRecord& one) {
+    if (one.htxm == htxm) name = RecordName{key.first, one.place};
+  });
+  return name;
+}
+
+}  // namespace
 
 std::vector<OwnErrorReport> error_reports_of(const WriteSet& step) {
   std::vector<ErrorReport> kept;
@@ -11,7 +25,7 @@ std::vector<OwnErrorReport> error_reports_of(const WriteSet& step) {
   sort_by(kept, &ErrorReport::time);
   std::vector<OwnErrorReport> all;
   for (const ErrorReport& report : kept) {
-    const auto record = step.get(records_by_hash, report.said.htxm);
+    const auto record = reported_record(step, report.said.htxm);
     if (!record) continue;
     OwnErrorReport& own = all.emplace_back(OwnErrorReport{report, *record});
     const Bytes32 id = report.said.id();
@@ -31,7 +45,7 @@ void keep_error_report(WriteSet& step, const ReportError& said, Time now) {
 }
 
 bool take_report_copy(WriteSet& step, const Identity& hospital, const ErrorReport& report) {
-  const auto record = step.get(records_by_hash, report.said.htxm);
+  const auto record = reported_record(step, report.said.htxm);
   if (!record || record->hospital != hospital) return false;
   const Bytes32 id = report.said.id();
   keep_error_report(step, report.said, report.time);
