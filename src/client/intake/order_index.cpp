@@ -2,8 +2,6 @@
 
 #include <cctype>
 
-#include "core/base/shown_text.h"
-
 namespace caduceus::intake {
 namespace {
 
@@ -18,8 +16,8 @@ void keep_holders(NodeRows& rows, const std::string& number, const std::vector<H
   rows.put(rows.key_of(number), List<Holder, Holder::most>{{latest.begin(), latest.end()}});
 }
 
-Bytes32 stated_key(const NodeRows& rows, const Subject& subject, const std::string& number) {
-  return rows.key_of("stated " + to_hex(subject.digest) + number);
+Bytes32 stated_key(const NodeRows& rows, const Bytes32& subject, const std::string& number) {
+  return rows.key_of("stated " + to_hex(subject) + number);
 }
 
 bool mentions_number(std::string_view text, const std::string& number) {
@@ -52,7 +50,8 @@ Result<bool> may_be_in_records(const OwnNode& node, const Identity& member, cons
 
 }  // namespace
 
-void check_withdrawals(NodeRows& rows, const SentOrders& orders, const Subject& subject, Language language, IntakeOutcome& outcome) {
+std::optional<MissedWithdrawal> missed_withdrawal(NodeRows& rows, const SentOrders& orders, const Bytes32& subject,
+                                                  const Identity& member) {
   const auto is_stated = [&](const std::string& number) { return rows.get<bool>(stated_key(rows, subject, number)); };
   std::set<std::string> unknown;
   bool misses_all = orders.only_withdraws;
@@ -63,19 +62,13 @@ void check_withdrawals(NodeRows& rows, const SentOrders& orders, const Subject& 
       unknown.insert(numbers.begin(), numbers.end());
     }
   }
-  if (unknown.empty()) return;
-  const Failure why("no order {0} is known for this patient: check the number, and withdraw the order under the right one"_t,
-                    {shown_text(*unknown.begin(), 80)});
-  outcome.code = "nothing_withdrawn";
-  outcome.why = clinical::joined({explained(outcome.status, {}, why, language).why, outcome.why}, "; ");
-  outcome.needs_staff = misses_all && !may_be_in_records(rows.node(), *subject.member, unknown).value_or(true);
+  if (unknown.empty()) return std::nullopt;
+  return MissedWithdrawal{*unknown.begin(), misses_all && !may_be_in_records(rows.node(), member, unknown).value_or(true)};
 }
 
-std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders, const Subject& subject) {
+std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders, const Bytes32& subject) {
   std::vector<Bytes32> keys;
-  const auto add_stated = [&](const std::string& number) {
-    if (subject.member) keys.push_back(stated_key(rows, subject, number));
-  };
+  const auto add_stated = [&](const std::string& number) { keys.push_back(stated_key(rows, subject, number)); };
   std::ranges::for_each(orders.stated, add_stated);
   for (const auto& numbers : orders.withdrawn) std::ranges::for_each(numbers, add_stated);
   const auto add = [&](const std::string& number) { keys.push_back(rows.key_of(number)); };
@@ -87,7 +80,7 @@ std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders, 
 std::vector<OrderHolder> order_holders(NodeRows& rows, const std::string& number) { return holders_under<OrderHolder>(rows, number); }
 std::vector<ResultHolder> result_holders(NodeRows& rows, const std::string& number) { return holders_under<ResultHolder>(rows, number); }
 
-void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Subject& subject, const Bytes32& person) {
+void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Bytes32& subject, const Bytes32& person) {
   for (const std::string& number : orders.stated) rows.put(stated_key(rows, subject, number), true);
   std::map<std::string, std::vector<OrderHolder>> changed;
   for (std::size_t i = 0; i < orders.all.size(); ++i) {

@@ -3,7 +3,6 @@
 
 #include "client/intake/node_rows.h"
 #include "client/intake/sent_orders.h"
-#include "client/intake/subject.h"
 
 namespace caduceus::intake {
 
@@ -31,14 +30,20 @@ struct ResultHolder {
   static auto fields(auto& self, auto visit) { return visit(self.name, self.collected, self.arrival); }
 };
 
-// Returns the keys of the rows that the functions below read.
-[[nodiscard]] std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders, const Subject& subject);
+struct MissedWithdrawal {
+  std::string number;
+  bool is_certain = false;  // The message does nothing else, and none of the member's records has its numbers.
+};
+
+// Returns the keys of the rows that the functions below read. `subject` is a Subject's digest.
+[[nodiscard]] std::vector<Bytes32> order_keys(const NodeRows& rows, const SentOrders& orders, const Bytes32& subject);
 [[nodiscard]] std::vector<OrderHolder> order_holders(NodeRows& rows, const std::string& number);
 [[nodiscard]] std::vector<ResultHolder> result_holders(NodeRows& rows, const std::string& number);
 // Adds a message that was just written.
-void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Subject& subject, const Bytes32& person);
-// Adds `nothing_withdrawn` to the outcome of a member's message if it withdraws an order that this source has not stated.
+void index_orders(NodeRows& rows, const SentOrders& orders, const std::string& name, const Bytes32& subject, const Bytes32& person);
+// Returns an order that a member's message withdraws, although this source has not stated it.
 // REQUIRES: index_orders() has added the message.
-void check_withdrawals(NodeRows& rows, const SentOrders& orders, const Subject& subject, Language language, IntakeOutcome& outcome);
+[[nodiscard]] std::optional<MissedWithdrawal> missed_withdrawal(NodeRows& rows, const SentOrders& orders, const Bytes32& subject,
+                                                                const Identity& member);
 
 }  // namespace caduceus::intake

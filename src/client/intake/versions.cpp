@@ -4,6 +4,7 @@
 #include "client/intake/released_records.h"
 #include "client/intake/result_records.h"
 #include "client/intake/sent_documents.h"
+#include "core/base/shown_text.h"
 #include "core/clinical/merge/chart.h"
 #include "core/clinical/read/original.h"
 #include "core/clinical/select/proposal.h"
@@ -131,6 +132,15 @@ IntakeOutcome write_labelled(Filing& filing, InheritedLabels& inherited, Version
 }
 
 std::string number_key(const std::string& number) { return "number " + number; }
+
+void note_missed(IntakeOutcome& outcome, const std::optional<MissedWithdrawal>& missed, Language language) {
+  if (!missed) return;
+  const Failure why("no order {0} is known for this patient: check the number, and withdraw the order under the right one"_t,
+                    {shown_text(missed->number, 80)});
+  outcome.code = "nothing_withdrawn";
+  outcome.why = clinical::joined({explained(outcome.status, {}, why, language).why, outcome.why}, "; ");
+  outcome.needs_staff = missed->is_certain;
+}
 
 IntakeOutcome with_move(IntakeOutcome outcome, Move move, Language language) {
   if (move == Move::none) return outcome;
@@ -495,8 +505,9 @@ IntakeOutcome Versions::take_document(const IntakeDocument& document, const Vers
   const Move by_ids = move_by_ids(document, version), by_orders = move_by_orders(document.orders, subject, person);
   if (outcome.status == Status::written) {
     correct_results(document.orders, outcome.location, subject);
-    index_orders(rows_, document.orders, outcome.location, subject, person);
-    if (!filing_.source().is_back_catalogue) check_withdrawals(rows_, document.orders, subject, filing_.source().language, outcome);
+    index_orders(rows_, document.orders, outcome.location, subject.digest, person);
+    if (subject.member && !filing_.source().is_back_catalogue)
+      note_missed(outcome, missed_withdrawal(rows_, document.orders, subject.digest, *subject.member), filing_.source().language);
   }
   return with_move(std::move(outcome), std::max(by_ids, by_orders), filing_.source().language);
 }
@@ -511,7 +522,7 @@ std::vector<IntakeOutcome> Versions::take(std::span<const IntakeDocument> docume
     names.push_back(versions.emplace_back(version_of(document, digests[i], subjects[i])).name);
     const std::string key = document.key + released_key(document.number);
     keys.push_back(messages.emplace_back(hash({rows_.key_of(document.message), subjects[i].digest, as_bytes(key)})));
-    std::ranges::copy(order_keys(rows_, document.orders, subjects[i]), std::back_inserter(keys));
+    std::ranges::copy(order_keys(rows_, document.orders, subjects[i].digest), std::back_inserter(keys));
     if (document.number.empty()) continue;
     names.push_back(document_name(number_key(document.number)));
     names.push_back(document_name(released_key(document.number)));
