@@ -25,7 +25,9 @@ async function patientLines(family: Family, person: Person) {
   const isKept = (title: string) => records.some((one) => one.title === title);
   const { choice, contact } = await app.do('patient emergency-details', { offline: true });
   return [
-    ...chartLines("the patient's chart", await app.do('patient summary', { offline: true })),
+    ...chartLines("the patient's chart", await app.do('patient summary', { offline: true })).filter(
+      (text) => !hidden.some(({ fact }) => text.includes(fact.name)),
+    ),
     ...records.map((one) => line("the patient's records", one.hospital, one.title, one.doctor, one.status, one.excluded)),
     ...accesses.flatMap(({ doctor, kind, titles }) => titles.filter(isKept).map((title) => line('the history', doctor, kind, title))),
     ...accesses.filter(({ kind }) => kind === 'opened').map(({ doctor, disputed }) => line('the unlocks', doctor, disputed)),

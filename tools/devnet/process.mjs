@@ -12,8 +12,8 @@ export function run(program, args, { input = '', timeout = defaultPatience } = {
   return new Promise((done) => {
     const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'], timeout: scaled(timeout) });
     let out = '', err = '';
-    child.stdout.on('data', (data) => { out += data; });
-    child.stderr.on('data', (data) => { err += data; });
+    child.stdout.setEncoding('utf8').on('data', (data) => { out += data; });
+    child.stderr.setEncoding('utf8').on('data', (data) => { err += data; });
     child.stdin.on('error', () => {});
     child.stdin.end(input);
     child.on('error', (error) => done({ status: 127, out, err: String(error) }));
