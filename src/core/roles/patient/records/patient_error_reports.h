@@ -23,7 +23,7 @@ struct OwnErrorReport {
   std::optional<Refusal> refusal{};
 };
 
-// Returns the reports on the records that this device has, the oldest first.
+// Returns the reports on the records that this device has or knows to be erased, the oldest first.
 [[nodiscard]] std::vector<OwnErrorReport> error_reports_of(const WriteSet& step);
 
 // Keeps a report to be sent, unless it is there already.
