@@ -181,11 +181,12 @@ TEST(cda, copes_with_what_real_systems_write) {
 
 TEST(cda, quotes_an_entry_below_a_misspelt_element) {
   const std::string sound = cda_document(penicillin() + cda_section(problems, ""));
-  for (const std::string name : {"section", "entry", "entryRelationship", "observation"}) {
+  const auto misspelt = [&](const std::string& name) {
     const std::string start = "<" + name, end = "</" + name;
-    std::string document = replaced(sound, end + ">", end + "s>");
-    document = replaced(replaced(document, start + " ", start + "s "), start + ">", start + "s>");
-    if (name == "observation") document = replaced(document, "<observations", "<observations moodCode='EVN'");
+    return replaced(replaced(replaced(sound, end + ">", end + "s>"), start + " ", start + "s "), start + ">", start + "s>");
+  };
+  for (const char* const name : {"section", "entry", "entryRelationship", "observation"}) {
+    const std::string document = replaced(misspelt(name), "<observations", "<observations moodCode='EVN'");
     EXPECT_THAT(read_cda(document, {}).value().unread, Contains(AllOf(testing::Field(&Unread::topic, Unread::Topic::other),
                                                                       testing::Field(&Unread::text, HasSubstr("enicillin")))))
         << name;
