@@ -55,19 +55,14 @@ async function staffLines(family: Family, person: Person, at: Hospital) {
   const { records } = await clerk.do('hospital records', { patient });
   const { entries } = await officer.do('hospital log', { patient });
   const reports = await Promise.all([false, true].map((answered) => clerk.do('hospital error-reports', { answered })));
-  // A hospital joins only the identities that it has moved, so it cannot connect an emergency from before the link with later keys.
-  const isAddedLater = family.truth.emergencies.some(
-    (one) => one.person === person && one.doctor.hospital === at && one.id < (person.links.get(at)?.addedAt ?? 0),
-  );
   const lines = [
     ...records.map(({ title, erased, hidden }) => line(`the records of ${at}`, title, erased, hidden)),
     ...entries.flatMap(({ doctor, kind, record_details = [] }) =>
       record_details.map(({ title, erased }) => line(`the log of ${at}`, doctor, kind, title, erased)),
     ),
-    // An unlock asks whichever holders of a share answer first, so chance decides whether a hospital that gave no record knows of it.
-    ...(await officer.do('hospital emergencies', { patient })).emergencies
-      .filter(({ records_here, doctor_hospital }) => records_here > 0 || (doctor_hospital.includes(at) && !isAddedLater))
-      .map(({ doctor, state, disputed }) => line(`the emergencies of ${at}`, doctor, state, disputed)),
+    ...(await officer.do('hospital emergencies', { patient })).emergencies.map(({ doctor, state, disputed }) =>
+      line(`the emergencies of ${at}`, doctor, state, disputed),
+    ),
     ...(await officer.do('hospital orders', {})).orders
       .filter((order) => isOwn(order) && order.kind === 'erasure')
       .map(({ state, title }) => line(`the erasures of ${at}`, state, title)),
