@@ -4,6 +4,8 @@
 #include <map>
 
 #include "core/roles/emergency/lookup.h"
+#include "core/roles/hospital/patients/desk_codes.h"
+#include "core/roles/hospital/patients/retired_names.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/hospital/state/console_page.h"
@@ -171,9 +173,31 @@ std::optional<AuditEntry> index_log_entry(WriteSet& step, LogChain chain, std::u
   return entry;
 }
 
+Identity logged_file_of(const WriteSet& step, Identity patient) {
+  for (Identity& successor : successors_of(step, patient)) {
+    if (has_link_or_records(step, patient)) break;
+    patient = std::move(successor);
+  }
+  return file_name_of(step, patient);
+}
+
+namespace {
+
+// Returns every name under which the logs may have this person, the present one first.
+std::vector<Identity> logged_names_of(const WriteSet& step, const Identity& who) {
+  std::vector<Identity> names = names_in_file(step, logged_file_of(step, who));
+  for (EarlierName& one : earlier_names_of(step, names.front())) {
+    if (std::ranges::count(names, one.name) == 0 && std::ranges::count(names, logged_file_of(step, one.name)) > 0)
+      names.push_back(std::move(one.name));
+  }
+  return names;
+}
+
+}  // namespace
+
 NameMatch::NameMatch(const WriteSet& step, Role role, const Text<0, 64>& text) : wanted_{role, {text.value}, 1} {
   if (text.value.empty()) return;
-  whole_ = names_in_file(step, wanted_);
+  whole_ = logged_names_of(step, wanted_);
   if (whole_.size() == 1 && !step.get(audited_names, wanted_)) whole_.clear();
   for (Identity& one : whole_) one = first_version(one);
 }
@@ -182,7 +206,7 @@ bool NameMatch::matches(const WriteSet& step, const Identity& who) const {
   if (wanted_.name.value.empty()) return true;
   if (!whole_.empty()) return std::ranges::count(whole_, first_version(who)) > 0;
   const auto has_beginning = [&](const Identity& one) { return one.name.value.starts_with(wanted_.name.value); };
-  return who.role == wanted_.role && std::ranges::any_of(names_in_file(step, who), has_beginning);
+  return who.role == wanted_.role && std::ranges::any_of(logged_names_of(step, who), has_beginning);
 }
 
 void note_audited(WriteSet& step, const Identity& who) { step.put(audited_names, first_version(who), Byte{0}); }

@@ -21,6 +21,10 @@ std::optional<AuditEntry> index_log_entry(WriteSet& step, LogChain chain, std::u
 // migration, which takes and returns a cursor.
 [[nodiscard]] Bytes recover_former_places(WriteSet& step, const Bytes& from);
 
+// Returns the name of the file to which the log's entries about this patient belong. A name that never had a link here has no file that
+// could be moved, so its entries follow its retirement.
+[[nodiscard]] Identity logged_file_of(const WriteSet& step, Identity patient);
+
 // Applies one of a filter's names. Any name of a patient's file, or its beginning, stands for all names of that file.
 class NameMatch {
  public:

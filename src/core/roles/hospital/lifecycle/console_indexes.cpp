@@ -93,8 +93,14 @@ class ConsoleIndexer {
 
   // Every member answers lookups and helps to open indexes, also of patients whom it has never seen.
   [[nodiscard]] bool concerns_hospital(const AuditEntry& entry) const {
-    return entry.licence->hospital == hospital_ || entry.kind == AuditKind::read ||
-           step_.has_under(records_by_place, encode(file_name_of(step_, entry.patient)));
+    bool is_ours = entry.licence->hospital == hospital_ || entry.kind == AuditKind::read;
+    if (is_ours) return true;
+    step_.for_each_under(records_by_place, encode(file_name_of(step_, entry.patient)),
+                         [&](const auto& /*key*/, const TransactionHash& htxm) {
+                           is_ours = !is_notice(step_.get(held_records, htxm).value());
+                           return !is_ours;
+                         });
+    return is_ours;
   }
 
   // Stops only between two blocks.

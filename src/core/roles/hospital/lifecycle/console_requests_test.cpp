@@ -7,6 +7,7 @@
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/logged_entry.h"
+#include "test/well_formed.h"
 
 namespace caduceus::roles {
 namespace {
@@ -49,6 +50,20 @@ struct ConsoleWorld final : Tables {
   }
   void give_new_keys(const std::string& before, const std::string& successor) {
     change([&](WriteSet& step) { record_move(step, {patient(before), patient(successor)}, clock); });
+  }
+  void give_record(const std::string& name, RecordPlace place, const Identity& author) {
+    HeldRecord held;
+    WellFormed(rng).fill(held);
+    held.terms.doctor = author;
+    const TransactionHash htxm = rng.bytes<32>();
+    put(held_records, htxm, held);
+    put(records_by_place, {patient(name), place}, htxm);
+  }
+  void link(const std::string& name) {
+    change([&](WriteSet& step) { step.put_bytes(visits.id, encode(patient(name)), SecretBytes(Bytes{0})); });
+  }
+  void hear_of_new_keys(const std::string& before, const std::string& successor) {
+    change([&](WriteSet& step) { retire_name(step, patient(before), {patient(successor), elsewhere}); });
   }
   std::vector<std::uint64_t> entries_found_by(const std::string& name, std::uint64_t page_size = UINT64_MAX) {
     std::vector<std::uint64_t> numbers;
@@ -142,15 +157,17 @@ TEST(EmergencyGrouping, EightyReadsAreOneEmergency) {
 
 TEST(EmergencyGrouping, HasOwnDoctorsAndOwnPatientsOnly) {
   ConsoleWorld world;
-  world.put(records_by_place, {ConsoleWorld::patient("ann"), {1, 1}}, {});
+  world.give_record("ann", {1, 1}, desk());
+  world.give_record("ann", {2, 1}, {Role::doctor, {"lee"}, 1});
+  world.give_record("notified", {1, 1}, desk());
   world.commit(EmergencyKind::open);
   world.commit(EmergencyKind::read);
   world.commit(EmergencyKind::read, "kim", false);
-  for (const char* const name : {"ann", "stranger"}) world.log(world.commit(EmergencyKind::open, "kim", false), name);
+  for (const char* const name : {"ann", "stranger", "notified"}) world.log(world.commit(EmergencyKind::open, "kim", false), name);
   world.clock = world.clock + ConsoleWorld::one_day;
   world.log(world.commit(EmergencyKind::open, "kim", false), "ann");
-  EXPECT_EQ(world.emergencies(), "ann 1, ann 1, ? 2, ");
-  EXPECT_EQ(world.list(SearchLog()).size(), 3U);
+  EXPECT_EQ(world.emergencies(), "ann 1, ann 1, ? 2, ") << "a notice of the front desk is not a medical record";
+  EXPECT_EQ(world.list(SearchLog()).size(), 4U);
 }
 
 TEST(EmergencyReviews, CoverOnlyWhatTheReviewerSawAndAreAllKept) {
@@ -214,10 +231,23 @@ TEST(PatientFiles, NewKeysDoNotBeginAnotherEmergency) {
 TEST(PatientFiles, AnotherHospitalsNoticeJoinsNoFiles) {
   ConsoleWorld world;
   for (const char* const name : {"victim", "stranger"}) world.log(world.commit(EmergencyKind::read), name);
-  world.change(
-      [&](WriteSet& step) { retire_name(step, ConsoleWorld::patient("victim"), {ConsoleWorld::patient("stranger"), world.elsewhere}); });
+  world.link("victim");
+  world.hear_of_new_keys("victim", "stranger");
   EXPECT_EQ(world.entries_found_by("stranger"), std::vector<std::uint64_t>{2});
   EXPECT_EQ(world.entries_found_by("victim"), std::vector<std::uint64_t>{1});
+}
+
+TEST(PatientFiles, AnEmergencyBeforeTheFirstLinkFollowsNewKeys) {
+  ConsoleWorld world;
+  world.log(world.commit(EmergencyKind::open), "first");
+  world.hear_of_new_keys("first", "second");
+  world.hear_of_new_keys("second", "third");
+  world.link("third");
+  world.give_new_keys("third", "fourth");
+  for (const char* const name : {"first", "third", "fourth", "fou"}) {
+    EXPECT_EQ(world.entries_found_by(name), std::vector<std::uint64_t>{1}) << name;
+    EXPECT_EQ(world.list(ListEmergencies{{.patient = {name}}}).size(), 1U) << name;
+  }
 }
 
 TEST(PatientFiles, APageReadsNoMoreOfATenTimesLongerHistory) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/roles/hospital/audit/audit_index.h"
 #include "core/roles/hospital/records/hidden_records.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/key_holders.h"
@@ -100,7 +101,7 @@ ConsolePage<FoundRecord> search_by_htxm(const WriteSet& step, const SearchRecord
 
 void add_described(const WriteSet& step, const ListTags& tags, const Identity& patient, std::vector<FoundPatient>& rows) {
   // The logs name earlier identities, which show what the file says today.
-  auto person = indexed_person(step, file_name_of(step, patient));
+  auto person = indexed_person(step, logged_file_of(step, patient));
   if (!person) person = indexed_person(step, patient);
   if (!person || patient.role != Role::patient) return;
   const Identity& holder = person->who;
