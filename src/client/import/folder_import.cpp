@@ -55,7 +55,7 @@ class FolderImport {
     for (fs::directory_iterator one(path, error); !error && one != fs::directory_iterator(); one.increment(error)) {
       if (std::string child = one->path().filename().string(); !child.starts_with('.')) names.push_back(std::move(child));
     }
-    if (error) run_.tally.skip(Skip::unreadable, path.string(), Failure(error.message()));
+    if (error) TRY_VOID(skip(path.string(), Failure(error.message())));
     std::ranges::sort(names);
     for (const std::string& child : names) TRY_VOID(list(name / child));
     return {};
@@ -79,10 +79,7 @@ class FolderImport {
     run_.tally.tell("Reading file {0} of {1}; items read: {2}"_t,
                     {to_string(files_begun_), to_string(run_.tally.totals.files), to_string(items_read_)});
   }
-  Result<void> skip(const std::string& where, const Failure& why) {
-    run_.tally.skip(Skip::unreadable, where, why);
-    return {};
-  }
+  Result<void> skip(const std::string& where, const Failure& why) { return resources_.skip_unread(where, why); }
 
   Result<void> list_file(const fs::path& name) {
     run_.tally.tell("Files found: {0}"_t, {std::to_string(++run_.tally.totals.files)});

@@ -235,6 +235,26 @@ TEST_F(folder_import, gives_the_name_of_a_damaged_entry_to_nobody_else) {
   EXPECT_EQ(skipped(), (Counts{{"refused", 1}, {"unreadable", 1}}));
 }
 
+TEST_F(folder_import, lets_no_reference_leave_an_export_that_it_cannot_read_whole) {
+  const std::string order =
+      resource("MedicationRequest", "o", refers("subject", "Patient/p") + refers("medicationReference", "Medication/m"));
+  const std::string medicine = resource("Medication", "m");
+  put("all.ndjson", patient("p", "m1") + result("known", "p") + result("doubtful", "q") + order);
+  ASSERT_TRUE(run());
+  EXPECT_EQ(skipped(), Counts{});
+  put("more.ndjson", medicine.substr(0, medicine.size() - 3));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(skipped(), (Counts{{"refused", 2}, {"unreadable", 1}}));
+  put_gzipped("more.ndjson", medicine);
+  fs::resize_file(input.path() / "more.ndjson", 20);
+  ASSERT_TRUE(run());
+  EXPECT_EQ(skipped().at("refused"), 2U);
+  put("more.ndjson", "");
+  put("shared.json", bundle(resource("Medicaton", "m"), resource("Location", "lab")));
+  ASSERT_TRUE(run());
+  EXPECT_EQ(skipped().at("refused"), 2U);
+}
+
 TEST_F(folder_import, skips_a_damaged_bundle_whole_and_says_why) {
   const auto on_one_line = [](const std::string& text) { return text.substr(0, text.size() - 1); };
   for (const auto& [text, cause] : samples::damaged_bundles(on_one_line(patient("a", "m1")), on_one_line(result("1", "a")))) {

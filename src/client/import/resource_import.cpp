@@ -60,12 +60,15 @@ std::uint64_t encounter_rank(const IntakeEntry& entry, const Outline& outline) {
 Result<void> ResourceImport::add(std::string text, const std::string& where) {
   Located one{{std::move(text)}, where};
   const Outline outline(one.entry.resource);
-  const bool may_lack_name = outline.text("id").empty() ? !outline.type().empty() : !fhir::is_resource_type(outline.type());
-  if (may_lack_name) unread_.add(one.entry);
   if (!outline.type().empty() && outline.type() != "Bundle") return sort(one, outline);
   auto entries = intake_entries(std::exchange(one.entry.resource, {}));
   if (entries) return add_all(*std::move(entries), where, !outline.type().empty());
-  run_.tally.skip(Skip::unreadable, where, entries.error());
+  return skip_unread(where, entries.error());
+}
+
+Result<void> ResourceImport::skip_unread(const std::string& where, const Failure& why) {
+  unread_.add({});
+  run_.tally.skip(Skip::unreadable, where, why);
   return {};
 }
 
@@ -92,6 +95,7 @@ Result<void> ResourceImport::add_all(std::vector<IntakeEntry> entries, const std
 Result<void> ResourceImport::sort(const Located& one, const Outline& outline) {
   constexpr std::size_t people_at_once = 256, large_patient = std::size_t{64} << 10;
   const std::string& type = outline.type();
+  if (one.scope.empty() && (outline.text("id").empty() || !fhir::is_resource_type(type))) unread_.add(one.entry);
   if (type == "Patient") {
     unmatched_.push_back(one);
     return unmatched_.size() < people_at_once && one.entry.resource.size() < large_patient ? Result<void>() : match_patients();

@@ -16,6 +16,8 @@ class ResourceImport {
 
   // Takes a line of NDJSON, or a whole file. What is about a non-member whose Patient came earlier is dropped at once.
   [[nodiscard]] Result<void> add(std::string text, const std::string& where);
+  // Reports a line or a file that cannot be read. It may have had any resource, so references must then resolve inside the export.
+  [[nodiscard]] Result<void> skip_unread(const std::string& where, const Failure& why);
   [[nodiscard]] Result<void> send();
 
  private:

@@ -5,11 +5,13 @@
 #include "client/intake/entry_subjects.h"
 #include "client/intake/patient_merges.h"
 #include "client/intake/versions.h"
+#include "core/base/shown_text.h"
 #include "core/clinical/merge/chart.h"
 #include "core/clinical/select/proposal.h"
 #include "core/crypto/primitives/hash.h"
 #include "host/fhir/json_edit.h"
 #include "host/fhir/labels.h"
+#include "host/fhir/validate.h"
 #include "host/fhir/visits.h"
 
 namespace caduceus::intake {
@@ -50,6 +52,12 @@ bool is_ending(const fhir::Resource& resource) {
   });
 }
 
+// An entry's record has its visit, its files and its shared resources, but only links to the patient's other entries.
+// A Patient's record has nothing else, and EntrySubjects decides about the entries of a refused Patient.
+bool needs_referenced(const std::string& from, const std::string& to) {
+  return from != "Patient" && to != "Patient" && (to == "Encounter" || !fhir::is_in_patient_compartment(to));
+}
+
 // A member's Patient keeps its link for good, so refusing it would stop all transactions that have it.
 void add_merge_news(IntakeOutcome& outcome, const MergeNews& news, Language language) {
   if (!news.refusal.empty()) {
@@ -68,7 +76,7 @@ class EntryWriter {
   EntryWriter(const SentEntries& entries, const EntrySubjects& subjects, NodeRows& rows, Filing& filing)
       : entries_(entries), subjects_(subjects), rows_(rows), filing_(filing), versions_(rows, filing), plans_(entries.all.size()) {}
 
-  std::vector<IntakeOutcome> write() {
+  std::vector<IntakeOutcome> write(Intake::Atomicity atomicity) {
     for (std::size_t i = 0; i < plans_.size(); ++i) name_as_asked(i);
     std::vector<Bytes32> labels;
     for (const Plan& one : plans_) {
@@ -88,6 +96,7 @@ class EntryWriter {
     versions_.labels().expect(stored);
     filing_.prefetch(names);
     for (std::size_t i = 0; i < plans_.size(); ++i) refuse_if_nothing_is_withdrawn(i);
+    if (atomicity == Intake::Atomicity::each) refuse_dependents();
     std::vector<IntakeOutcome> outcomes(plans_.size());
     for (const bool takes_shared : {true, false}) {
       for (std::size_t i = 0; i < plans_.size(); ++i) {
@@ -142,7 +151,8 @@ class EntryWriter {
     // A Patient keeps the sender's id, which later references have.
     const bool keeps_id = entry.resource().type == "Patient" && !entry.resource().id.empty();
     const auto matches = entry.condition.empty() || keeps_id ? std::vector<std::string>() : filing_.names_of(entry.condition);
-    if (matches.size() > 1) {
+    // Versions keeps an imported medicine apart from the first match if that is another one.
+    if (matches.size() > 1 && !(filing_.source().is_back_catalogue && names_medicine(matches.front()))) {
       plan.refusal = refused("multiple_matches", Failure("several resources have this identifier: name the resource by its id"_t));
     } else if (!matches.empty()) {
       plan.version.name = matches.front();
@@ -198,9 +208,44 @@ class EntryWriter {
     if (!is_ignored && (is_history || row.state != Known::State::absent || std::ranges::any_of(std::span(plans_).first(i), is_earlier)))
       return;
     plans_[i].refusal = nothing_withdrawn(filing_.source().language);
-    // Its files would count as current without it.
-    for (const std::string& link : entry.enclosed.links) {
-      if (const auto file = entries_.find(link, entry)) plans_[*file].refusal = plans_[i].refusal;
+  }
+
+  // Maps each entry to those that need it. A file needs its document, without which it would count as current and lack its labels.
+  [[nodiscard]] std::multimap<std::size_t, std::size_t> dependents() const {
+    std::multimap<std::size_t, std::size_t> all;
+    for (std::size_t i = 0; i < plans_.size(); ++i) {
+      const SentEntry& entry = entries_.all[i];
+      for (const std::string& reference : entry.resource().references) {
+        const auto other = entries_.find(reference, entry);
+        if (other && needs_referenced(entry.resource().type, entries_.all[*other].resource().type)) all.emplace(*other, i);
+      }
+      for (const std::string& link : entry.enclosed.links) {
+        if (const auto file = entries_.find(link, entry)) all.emplace(i, *file);
+      }
+    }
+    return all;
+  }
+
+  // Refuses what needs a refused entry, directly or through others, and gives it that entry's cause.
+  void refuse_dependents() {
+    std::vector<std::pair<std::size_t, IntakeOutcome>> open;
+    for (std::size_t i = 0; i < plans_.size(); ++i) {
+      const IntakeOutcome own = plans_[i].refusal.value_or(subjects_.of(i) == nullptr ? IntakeOutcome{} : subjects_.of(i)->verdict);
+      if (own.status != Status::refused) continue;
+      const fhir::Resource& resource = entries_.all[i].resource();
+      const std::string name = shown_text(clinical::joined({resource.type, resource.id}, "/"), 100);
+      open.emplace_back(i, refused("reference_refused", Failure("it needs {0}, which was refused: {1}"_t, {name, own.why})));
+    }
+    if (open.empty()) return;
+    const auto needing = dependents();
+    while (!open.empty()) {
+      const auto [i, outcome] = std::move(open.back());
+      open.pop_back();
+      for (auto [one, end] = needing.equal_range(i); one != end; ++one) {
+        if (!is_stored(one->second)) continue;
+        plans_[one->second].refusal = outcome;
+        open.emplace_back(one->second, outcome);
+      }
     }
   }
 
@@ -335,7 +380,7 @@ Result<std::vector<IntakeOutcome>> write_entries(NodeRows& rows, const IntakeSou
   EntrySubjects subjects(entries, filing);
   TRY_VOID(subjects.match(rows));
   EntryWriter writer(entries, subjects, rows, filing);
-  std::vector<IntakeOutcome> outcomes = writer.write();
+  std::vector<IntakeOutcome> outcomes = writer.write(atomicity);
   for (const auto& [i, news] : merges) add_merge_news(outcomes[i], news, source.language);
   const auto has_failed = [&](const IntakeOutcome& one) {
     return one.status >= (source.retries_unresolved ? Status::unresolved : Status::refused);

@@ -180,7 +180,10 @@ bool has_unread_id(const std::string& json, const std::string& type) {
 void mark_unresolvable(std::vector<IntakeEntry>& all) {
   UnreadNames unread;
   std::vector<fhir::Accepted> named;
+  std::set<std::string> untyped;  // by fullUrl
   for (const IntakeEntry& one : all) {
+    if (!one.full_url.empty() && !one.resource.empty() && !fhir::is_resource_type(fhir::type_of(one.resource)))
+      untyped.insert(one.full_url);
     if (auto name = unread.add(one)) named.push_back(*std::move(name));
   }
   if (unread.empty()) return;
@@ -189,7 +192,8 @@ void mark_unresolvable(std::vector<IntakeEntry>& all) {
   for (IntakeEntry& one : all) {
     if (one.action >= Action::unsupported || one.resource.empty() || fhir::type_of(one.resource) == "Bundle") continue;
     std::ignore = fhir::with_references(fhir::without_white_space(one.resource), [&](const std::string& reference, bool is_url) {
-      if (!is_url && unread.may_have(reference) && !inside.find(reference, one.full_url)) one.action = Action::unresolvable;
+      const bool is_doubtful = untyped.contains(reference) || (!is_url && unread.may_have(reference));
+      if (is_doubtful && !inside.find(reference, one.full_url)) one.action = Action::unresolvable;
       return std::optional<std::string>();
     });
   }
@@ -248,6 +252,7 @@ SentEntries::SentEntries(std::span<const IntakeEntry> entries, Language language
     entry.sent.full_url = entries[i].full_url;
     if (const auto read = read_entry(entries[i], entry, version, expansion); !read) {
       entry.refusal = explained(Status::refused, refusal_code(entry.action, read.error()), read.error(), language);
+      if (may_name_shared(entry.resource().type)) read_labels(entries[i].resource, entry);  // so that conditional references find it
     } else if (entry.is_written() && entry.resource().type == "Patient" && !entry.resource().id.empty()) {
       entry.people.front().person.id = entry.resource().id;
       entry.people.front().has_lasting_id = entry.has_trusted_id || all.size() == 1;

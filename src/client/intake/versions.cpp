@@ -248,10 +248,10 @@ bool Versions::name_as_ending(const SentEntry& entry, Version& version, std::vec
   return true;
 }
 
-// A shared resource that stands for something else than the stored one of its id neither replaces that one, nor is replaced by it.
+// A shared resource that stands for something else than the stored one of its name neither replaces that one, nor is replaced by it.
 void Versions::keep_meanings_apart(const SentEntry& entry, Version& version) {
-  if (!entry.condition.empty() && !filing_.names_of(entry.condition).empty()) return;
-  const std::string own = name_of(entry.resource()), meaning = fhir::meaning_of(version.resource.resource.text);
+  const std::string own = version.is_found_by_condition || entry.resource().id.empty() ? version.name : name_of(entry.resource());
+  const std::string meaning = fhir::meaning_of(version.resource.resource.text);
   const Known row = filing_.known(own);
   const auto first = meanings_.try_emplace(own, row.json.value.empty() ? meaning : fhir::meaning_of(as_text(row.json.value))).first;
   if (first->second == meaning) return;
@@ -267,9 +267,12 @@ bool Versions::identify(const SentEntry& entry, Version& version, std::vector<st
   if (version.name.empty()) version.name = chosen_name(entry, version);
   // Only a live PUT says that a short id, or any id of a medicine, has kept its meaning.
   const bool is_unique = entry.has_unique_id() && !names_medicine(version.name);
-  version.may_share_name = !entry.resource().id.empty() && !is_unique && entry.resource().type != "Patient" &&
-                           (entry.action != IntakeAction::write || filing_.source().is_back_catalogue);
-  if (version.may_share_name && version.subject == nullptr) keep_meanings_apart(entry, version);
+  // An import does not say so of a medicine's identifier either.
+  const bool doubts_identifier = filing_.source().is_back_catalogue && names_medicine(version.name) && !entry.aliases.empty();
+  version.may_share_name = doubts_identifier || (!entry.resource().id.empty() && !is_unique && entry.resource().type != "Patient" &&
+                                                 (entry.action != IntakeAction::write || filing_.source().is_back_catalogue));
+  if (version.may_share_name && version.subject == nullptr && (doubts_identifier || !version.is_found_by_condition))
+    keep_meanings_apart(entry, version);
   return is_certain;
 }
 

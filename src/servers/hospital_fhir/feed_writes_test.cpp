@@ -126,6 +126,38 @@ TEST_F(SendersNamesTest, ASecondExportWithTheSameIdsKeepsItsMedicinesAndTakesNob
   EXPECT_EQ(charted(), "Latex");
 }
 
+TEST_F(SendersNamesTest, AnImportedConditionalPutChangesNoStoredMedicine) {
+  const auto put = [](const std::string& text, const std::string& more) {
+    return "{'resourceType':'Medication','identifier':[{'system':'urn:drugs','value':'7'}],'code':{'text':'" + text + "'}" + more +
+           "},'fullUrl':'urn:uuid:1','request':{'method':'PUT','url':'Medication?identifier=urn:drugs|7'}";
+  };
+  EXPECT_EQ(transact({put("Digoxin", ",'meta':{'versionId':'1'}"), order("a", "urn:uuid:1")}), "200");
+  for (const char* const more : {",'meta':{'versionId':'2'}", ""}) {
+    EXPECT_EQ(imported(collection(put("Lithium", more), order("b", "urn:uuid:1"))), "") << more;
+    EXPECT_THAT(medicines(), has_both("Digoxin", "Lithium"));
+  }
+  EXPECT_EQ(imported(order("c", "Medication?identifier=urn:drugs|7")), "reference_ambiguous");
+}
+
+TEST_F(SendersNamesTest, WhatNeedsARefusedEntryIsRefusedWithItsCause) {
+  const std::string bad_label = ",'meta':{'securty':[{'code':'R'}]}}";
+  const std::string drug = "{'resourceType':'Medication','id':'1','identifier':[{'system':'urn:drugs','value':'7'}]" + bad_label;
+  for (const char* const reference : {"Medication/1", "urn:uuid:1", "Medication?identifier=urn:drugs|7"})
+    EXPECT_EQ(imported(collection(drug + ",'fullUrl':'urn:uuid:1'", order("a", reference))), "reference_refused") << reference;
+  EXPECT_EQ(imported(collection("{'resourceType':'Medicaton'},'fullUrl':'urn:uuid:1'", order("a", "urn:uuid:1"))), "reference_ambiguous");
+  const std::string visit = "{'resourceType':'Encounter','id':'e','status':'finished','class':{'code':'AMB'},'subject':" + to_nora;
+  EXPECT_EQ(imported(visit + bad_label + latex(to_nora + ",'encounter':{'reference':'Encounter/e'}")), "reference_refused");
+
+  std::string chain = "{'resourceType':'Substance','id':'s','code':{'text':'Lithium'}" + bad_label +
+                      "{'resourceType':'Medication','id':'2','ingredient':[{'itemReference':{'reference':'Substance/s'}}]}" +
+                      order("a", "Medication/2");
+  std::ranges::replace(chain, '\'', '"');
+  EXPECT_THAT(Intake(node).take({"ehr"}, intake_entries(chain).value()).back().why,
+              testing::AllOf(testing::HasSubstr("Substance/s"), testing::HasSubstr("securty")));
+  EXPECT_THAT(current(), ElementsAre());
+  EXPECT_EQ(imported(drug + latex(to_nora)), "");
+}
+
 TEST_F(SendersNamesTest, APostedMedicineChangesNoOtherOrderAndItsIdThenNeedsAPut) {
   EXPECT_EQ(transact({order("a", address), addressed("Digoxin")}), "200");
   EXPECT_EQ(transact({order("b", address), addressed("Lithium")}), "200");
