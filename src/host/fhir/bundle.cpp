@@ -1,11 +1,13 @@
 #include "host/fhir/bundle.h"
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <numeric>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/result.h"
@@ -159,7 +161,32 @@ class Import {
     imported_.refused.push_back({accepted.entry, name_of(resource.type, resource.id), {{{code, std::move(why), place}}}});
   }
 
+  // An order would have no name without its medicine, and a medicine would lack an ingredient.
+  void refuse_users_of_refused_medicines(Part& part) {
+    if (imported_.refused.empty()) return;
+    std::multimap<std::size_t, std::size_t> users;
+    std::vector<std::size_t> open;
+    for (std::size_t i = 0; i < part.accepted.size(); ++i) {
+      const Accepted& one = part.accepted[i];
+      if (one.is_refused) open.push_back(i);
+      for (const std::string& reference : one.resource.references) {
+        const auto used = part.references.find(reference, one.full_url);
+        if (used && is_medicine_type(part.accepted[*used].resource.type)) users.emplace(*used, i);
+      }
+    }
+    for (std::size_t next = 0; next < open.size(); ++next) {
+      const Resource& medicine = part.accepted[open[next]].resource;
+      for (auto [user, end] = users.equal_range(open[next]); user != end; ++user) {
+        Accepted& one = part.accepted[user->second];
+        if (std::exchange(one.is_refused, true)) continue;
+        refuse(one, Message("it needs {0}, which was refused: correct that entry"_t, {name_of(medicine.type, medicine.id)}));
+        open.push_back(user->second);
+      }
+    }
+  }
+
   Checked<void> finish(Part& part) {
+    refuse_users_of_refused_medicines(part);
     const Patients patients(part.accepted, part.references, recognise_);
     if (const auto patient = patients.patient()) {
       const Accepted& she = part.accepted[*patient];

@@ -116,6 +116,21 @@ TEST(bundle, context_goes_where_it_is_referred_to) {
   EXPECT_EQ(ids_in(bundle.records[1]), "p nobody e2 ");
 }
 
+TEST(bundle, an_order_is_refused_with_its_medicine) {
+  const ImportedBundle bundle = imported(bundle_of({
+      patient,
+      R"({"resourceType":"MedicationRequest","id":"r","status":"active","intent":"order","subject":{"reference":"Patient/p"},
+          "medicationReference":{"reference":"Medication/m"}})",
+      R"({"resourceType":"Medication","id":"m","ingredient":[{"itemReference":{"reference":"Substance/s"}}]})",
+      R"({"resourceType":"Substance","id":"s","code":{"text":"Lithium",}})",
+      encounter("e1", "2011"),
+  }));
+  ASSERT_EQ(bundle.records.size(), 1U);
+  EXPECT_EQ(ids_in(bundle.records[0]), "p e1 ");
+  ASSERT_EQ(bundle.refused.size(), 3U);
+  EXPECT_NE(bundle.refused[0].outcome.to_json().find("Medication/m"), std::string::npos);
+}
+
 TEST(bundle, keywords_begin_with_what_an_emergency_wants) {
   std::vector<std::string> resources{patient};
   for (int i = 0; i < 80; ++i)
