@@ -131,6 +131,8 @@ export const fixedFaults: Record<string, string> = {
 
   'The answer to an error report survives new keys, although its record is being erased.': `join; feed via=post kind=allergy; reportError;
     erase by=clerk; answerError; restoreAccess`,
+  'A doctor whose own hospital is down writes at another one while their emergency lasts.': `join; firstCard; emergency by=staff-h2;
+    addHospital at=h2 how=desk; down at=h2; write by=staff-h2 kind=allergy label=none`,
 
   // The hospitals' systems
   "A prescription that is sent again for the right patient leaves the wrong patient's chart.": 'join; feed via=hl7 kind=medicine; refile',

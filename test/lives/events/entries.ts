@@ -16,7 +16,7 @@ import {
   numbersOf,
   when,
 } from './event.ts';
-import { addRecord, changeableFacts, kindWeights, labelsOf, labelWeights, newFact, noteStored } from './filing.ts';
+import { addRecord, changeableFacts, kindWeights, labelsOf, labelWeights, newFact, noteStored, noteWritten } from './filing.ts';
 
 type Form = 'allergy' | 'medicine' | 'note';
 
@@ -36,7 +36,11 @@ async function write(family: Family, doctor: Doctor, record: MedicalRecord) {
       return;
     }
   }
-  if (record.hospital === family.truth.down && /signed/.test(answer.text)) record.state = 'queued';
+  const isDown = record.hospital === family.truth.down;
+  // While the doctor's own hospital is down, an open emergency takes the record to another of the patient's hospitals.
+  const isInEmergency = family.truth.emergenciesOf(doctor, record.fact.person).length > 0;
+  if (isDown && isInEmergency && answer.report?.records[0]?.hospital) await noteWritten(family, record, answer);
+  else if (isDown && /signed/.test(answer.text)) record.state = 'queued';
   else if (answer.isDone) await noteStored(family, record);
   else throw new Refused(answer);
 }

@@ -1,3 +1,4 @@
+import { type Answer, Refused } from '../actor.ts';
 import type { Family } from '../family.ts';
 import { days, endOf, entryOf, type Fact, type Kind, type MedicalRecord, type Person, type Truth } from '../truth.ts';
 import { describe } from '../violation.ts';
@@ -71,6 +72,29 @@ export async function findInList(family: Family, record: MedicalRecord) {
 export async function noteStored(family: Family, record: MedicalRecord) {
   if (await findInList(family, record)) return;
   family.violations.push({ rule: 'not done', what: `the hospital does not list ${describe(record)}`, record });
+}
+
+export const runningStores = ({ truth }: Family, person: Person) => truth.storingHospitals(person).filter((at) => at !== truth.down);
+
+/** In an emergency, the record is stored at once at a hospital that the output names. If none of them runs, it waits, and its author is told. */
+export async function noteWritten(
+  family: Family,
+  record: MedicalRecord,
+  answer: Answer<`doctor ${'allergy' | 'prescribe' | 'note' | 'stop'}`>,
+) {
+  const [stores, named] = [runningStores(family, record.fact.person), answer.report?.records[0]?.hospital];
+  const say = (what: string) => family.violations.push({ rule: 'not done', what, record, command: answer.command });
+  if (!answer.isDone && stores.length > 0) throw new Refused(answer);
+  // A doctor may always write at their own hospital for a patient who has added it, even if it is hidden from emergencies.
+  const own = typeof record.author === 'object' && record.fact.person.links.has(record.author.hospital) ? [record.author.hospital] : [];
+  const hospital = [...stores, ...own].find((one) => one === named);
+  if (hospital) {
+    record.hospital = hospital;
+    await noteStored(family, record);
+  } else if (stores.length > 0 || named)
+    say(`${describe(record)} went to ${named ?? 'no hospital'}, and not to one of ${stores.join(', ')}`);
+  else if (/signed/.test(answer.text)) record.state = 'queued';
+  else say(`the author is not told that ${describe(record)} waits`);
 }
 
 /** The facts that are current, and have one line of versions. */

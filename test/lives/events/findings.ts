@@ -1,31 +1,12 @@
 // A doctor with an open emergency records what they find. They need no check-in code, and one of the patient's hospitals stores it.
-import { type Answer, Refused } from '../actor.ts';
 import type { Family } from '../family.ts';
 import { type Doctor, type Emergency, entryOf, type MedicalRecord, newestVersionOf, type Person } from '../truth.ts';
 import { describe } from '../violation.ts';
 import { fillIn, hasQueued } from './entries.ts';
 import { type Choice, choice, doctorsAtWork, type Events, hasMoved, isSettled } from './event.ts';
-import { addRecord, currentFacts, kindWeights, labelWeights, newFact, noteStored } from './filing.ts';
+import { addRecord, currentFacts, kindWeights, labelWeights, newFact, noteStored, noteWritten, runningStores } from './filing.ts';
 
 const knownAs = (family: Family, person: Person) => ({ known: family.identityOf(person) });
-const runningStores = ({ truth }: Family, person: Person) => truth.storingHospitals(person).filter((at) => at !== truth.down);
-
-/** The record is stored at once at a hospital that the output names. If none of them runs, it waits, and its author is told. */
-async function noteWritten(family: Family, record: MedicalRecord, answer: Answer<`doctor ${'allergy' | 'prescribe' | 'note' | 'stop'}`>) {
-  const [stores, named] = [runningStores(family, record.fact.person), answer.report?.records[0]?.hospital];
-  const say = (what: string) => family.violations.push({ rule: 'not done', what, record, command: answer.command });
-  if (!answer.isDone && stores.length > 0) throw new Refused(answer);
-  // A doctor may always write at their own hospital for a patient who has added it, even if it is hidden from emergencies.
-  const own = typeof record.author === 'object' && record.fact.person.links.has(record.author.hospital) ? [record.author.hospital] : [];
-  const hospital = [...stores, ...own].find((one) => one === named);
-  if (hospital) {
-    record.hospital = hospital;
-    await noteStored(family, record);
-  } else if (stores.length > 0 || named)
-    say(`${describe(record)} went to ${named ?? 'no hospital'}, and not to one of ${stores.join(', ')}`);
-  else if (/signed/.test(answer.text)) record.state = 'queued';
-  else say(`the author is not told that ${describe(record)} waits`);
-}
 
 /** Offers choices for each emergency in which a doctor can write. A record is first noted for any hospital that could store it. */
 function inEmergencies(family: Family, person: Person, choose: (emergency: Emergency, source: Source) => Choice[]) {
