@@ -98,6 +98,7 @@ add_subdirectory(e2e)
 add_subdirectory(compat)
 add_subdirectory(sim)
 add_subdirectory(lives)
+add_subdirectory(walks)
 add_subdirectory(care)
 add_subdirectory(damaged_inputs)
 

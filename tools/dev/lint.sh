@@ -64,6 +64,7 @@ run_lint() {
   if (($# == 0)); then
     lint_step 'types of the web apps' web/node_modules/.bin/tsc --noEmit --project web
     lint_step 'types of the lives' web/node_modules/.bin/tsc --noEmit --project test/lives
+    lint_step 'types of the walks' web/node_modules/.bin/tsc --noEmit --project test/walks
     lint_step 'types of the years of care' web/node_modules/.bin/tsc --noEmit --project test/care
     lint_step 'types of the damaged inputs' web/node_modules/.bin/tsc --noEmit --project test/damaged_inputs
     lint_step 'architecture rules' check_architecture

@@ -61,7 +61,7 @@ export class TownWithWallets extends Town {
 
 // Notes in `calls` what the page asks its worker, what that answers, when, and how long it takes. `askWorker` makes a call
 // of the test's own, which the page does not see.
-function watchWorker() {
+export function watchWorker() {
   globalThis.calls = [];
   globalThis.Worker = class extends Worker {
     waiting = [];
