@@ -62,6 +62,7 @@ export interface Program {
   backupFile(password: string): Promise<Blob>;
   exportAll(): Promise<{ report: ExportedRecords; content: Blob }>;
   upload(file: File): Promise<string>;
+  shareFile?(file: File): Promise<boolean>; // only where downloads do not work; false if cancelled
   subscriber(): Subscriber; // the shown person
   unlockAgain(): Promise<boolean>; // asks for the password or passkey before a secret is shown; false if cancelled
 }

@@ -20,7 +20,7 @@ export function DownloadAll({ onSaved }: { onSaved?: (isComplete: boolean) => vo
     if (inBrowser && !(await inBrowser.unlockAgain())) return;
     setSaved(undefined);
     const made = await (inBrowser ? inBrowser.exportAll() : exportOnComputer());
-    save(made.content, `caduceus-${new Date().toLocaleDateString("sv")}.zip`);
+    if (!(await save(made.content, `caduceus-${new Date().toLocaleDateString("sv")}.zip`))) return;
     setSaved(made.report);
     onSaved?.(made.report.lacking.length === 0);
   };

@@ -93,8 +93,8 @@ function PaperCard({ code, made }: { code: string; made?: number }) {
     await notePrinted();
   };
   const savePicture = async () => {
-    save(await paintLockScreen(code, name, isOnPicture ? lines : []), "caduceus.png");
-    if (isOnPicture) await notePrinted();
+    const isSaved = await save(await paintLockScreen(code, name, isOnPicture ? lines : []), "caduceus.png");
+    if (isSaved && isOnPicture) await notePrinted();
   };
   return (
     <>

@@ -55,7 +55,7 @@ function BackupOnComputer() {
 function BackupWithPassword({ onMade }: { onMade: () => Promise<void> }) {
   const [stage, setStage] = useState<"asking" | "saved">();
   const backUp = async (password: string) => {
-    if (inBrowser) save(await inBrowser.backupFile(password), backupName());
+    if (!inBrowser || !(await save(await inBrowser.backupFile(password), backupName()))) return;
     setStage("saved");
     await onMade();
   };

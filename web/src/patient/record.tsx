@@ -146,7 +146,7 @@ function Receipt({ of: record }: { of: HeldRecord }) {
     const file = `record-${record.hospital}-${Date.now()}.receipt`;
     const { report } = await call("receipt", { record: name, out: file });
     const receipt = await (await content(file)).blob();
-    save(receipt, file);
+    if (!(await save(receipt, file))) return;
     setSaved({ id: crypto.randomUUID(), receipt, isOpen: report.standing === "open" });
   };
   return (

@@ -21,6 +21,7 @@ import { Later, loadLater } from "./later.tsx";
 import { watchNotificationTaps } from "./notification_taps.ts";
 import { wallet } from "./program.ts";
 import { startRounds } from "./rounds.ts";
+import { WaitingFileDialog } from "./share_sheet.tsx";
 import { needsKeysPage } from "./shut_out.ts";
 import { Switcher } from "./switcher.tsx";
 import { loadTexts } from "./texts.ts";
@@ -68,6 +69,7 @@ function App() {
       <Fragment key={family.shown?.worker.folder}>
         <Screen newer={newer} />
         <UnlockAgainDialog />
+        <WaitingFileDialog />
       </Fragment>
       <HelpDialog>
         <Later draw={(pages) => <pages.Help key={family.shown?.worker.folder} isUnlocked={!!family.unlock && family.shown?.state === "open"} />} />

@@ -3,9 +3,11 @@ import type { Program } from "../api.ts";
 import type { ExportedRecords } from "../api_types.ts";
 import { hear } from "../live.ts";
 import { say } from "../words/wallet.ts";
+import { isInstalled, isIos } from "./browser.ts";
 import { family, shownPerson, subscriberOf } from "./family.ts";
 import type { Call, Outcome } from "./messages.ts";
 import { isLoading, roundNow } from "./rounds.ts";
+import { shareFile } from "./share_sheet.tsx";
 import { unlockAgain } from "./unlock_again.tsx";
 import { answerOf } from "./wallet_worker.ts";
 
@@ -53,6 +55,7 @@ async function afterLoading(): Promise<void> {
 
 export const wallet: Program = {
   unlockAgain,
+  shareFile: isIos(navigator) && isInstalled() ? shareFile : undefined,
   subscriber: () => subscriberOf(shownPerson()),
   async call(name, json) {
     if (name === "staff-activity" || (name === "accesses" && !JSON.parse(json).offline)) await afterLoading();

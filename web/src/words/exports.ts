@@ -16,8 +16,8 @@ export const { say, table } = wordsOf({
   ],
   backup_save: ["Save the file", "保存文件"],
   backup_saved: [
-    "The file is in your downloads. Keep a copy somewhere other than this device.",
-    "文件已下载。请在本设备以外的地方另存一份。",
+    "The file is saved. Keep a copy somewhere other than this device.",
+    "文件已保存。请在本设备以外的地方另存一份。",
   ],
   password_for_file: ["A password for this file", "为此文件设置密码"],
   password_advice: [

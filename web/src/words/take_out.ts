@@ -63,8 +63,8 @@ export const { say, tell, table } = wordsOf({
     "文件没有密码，且包含敏感和已隐藏的病历，请妥善保管。",
   ],
   downloaded: [
-    "The file is in your downloads, with {n} {n|record|records}. Unpack it and open “index”.",
-    "文件已下载，共 {n} 份病历。解压后打开“index”即可查看。",
+    "The file is saved, with {n} {n|record|records}. Unpack it and open “index”.",
+    "文件已保存，共 {n} 份病历。解压后打开“index”即可查看。",
   ],
   download_on_disk: [
     "The browser could not take the file; its limit is 1 GB. Look for it in the folder “received” inside your Caduceus folder, and move it somewhere private.",
