@@ -384,7 +384,7 @@ async function openPdf() {
   await app.to('Home');
   await goal('open a PDF', 2, async () => {
     await app.follow('Discharge letter');
-    const { path } = await app.saves(() => app.press('Download'));
+    const { path } = await app.saves(() => app.press('Open the PDF'));
     assert.match(readFileSync(path, 'utf8'), /^%PDF/);
   });
   await look('pdf');

@@ -102,6 +102,18 @@ async function embeddedFilesOpenInPlace(reader, { files }) {
     assert.equal((await reader.saves(() => reader.press(`Download: ${title}`))).name, title + ending);
 }
 
+// Its frame would show the first page as if it were the whole report.
+async function anIPadGetsNoFrame(reader, { files }) {
+  const { page } = reader;
+  const userAgent = 'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/17.5 Safari/605.1.15';
+  await page.addInitScript(() => Object.defineProperty(navigator, 'pdfViewerEnabled', { value: true }));
+  await (await page.context().newCDPSession(page)).send('Emulation.setUserAgentOverride', { userAgent });
+  await page.reload();
+  await openRecord(reader, files);
+  await until('each file has its link', async () => (await reader.link('Open in a window of its own').count()) === 4);
+  assert.equal(await page.locator('iframe').count(), 0);
+}
+
 await runAndReset(net, async () => {
   const records = await prepare();
   const browser = await openBrowser();
@@ -110,6 +122,7 @@ await runAndReset(net, async () => {
     await onePressLoadsAddedRecords(reader, records);
     await embeddedFilesOpenInPlace(reader, records);
     await aReportKeepsItsLines(reader, records);
+    await anIPadGetsNoFrame(reader, records);
     assert.deepEqual(wrong, []);
   } finally {
     await browser.close();

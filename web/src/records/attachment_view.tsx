@@ -7,7 +7,7 @@ import { save } from "../save.ts";
 import { say, tell } from "../words/records.ts";
 import type { Attachment } from "./chart.ts";
 import { decodeBase64, textOf } from "./documents.ts";
-import { DrawnFile } from "./drawn_file.tsx";
+import { DrawnFile, opensOutside } from "./drawn_file.tsx";
 import { bareType, isDrawn } from "./file_types.ts";
 
 export function AttachmentView({ of: file }: { of: Attachment }) {
@@ -23,11 +23,12 @@ export function AttachmentView({ of: file }: { of: Attachment }) {
       </p>
     );
   const download = (
-    <Button icon="download" onPress={() => save(new Blob([bytes], { type: "application/octet-stream" }), file.file_name)}>
-      {tell("download_file", { title, size: formatSize(bytes.length) })}
+    <Button icon="download" onPress={() => save(new Blob([bytes], { type: isDrawn(type) ? type : "application/octet-stream" }), file.file_name)}>
+      {tell(opensOutside(type) ? "open_file" : "download_file", { title, size: formatSize(bytes.length) })}
     </Button>
   );
-  return isDrawn(type) ? <Embedded bytes={bytes} type={type} title={title} download={download} /> : <div class="content">{download}</div>;
+  if (!isDrawn(type) || opensOutside(type)) return <div class="content">{download}</div>;
+  return <Embedded bytes={bytes} type={type} title={title} download={download} />;
 }
 
 interface EmbeddedInput {

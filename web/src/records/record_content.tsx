@@ -10,7 +10,7 @@ import { language } from "../words/language.ts";
 import { say } from "../words/records.ts";
 import type { Shown } from "./chart.ts";
 import { type FileText, readText, withoutMarkup } from "./documents.ts";
-import { DrawnFile } from "./drawn_file.tsx";
+import { DrawnFile, opensOutside } from "./drawn_file.tsx";
 import { bareType, isDrawn, typeByEnding } from "./file_types.ts";
 import { RecordView } from "./record_view.tsx";
 import { type StatusInput, StatusNotice } from "./status.tsx";
@@ -33,7 +33,15 @@ export function RecordContent({ what, title, mediaType = typeByEnding(what), int
     return (
       <>
         {notice}
-        <Drawn key={what} what={what} title={title} mediaType={type} />
+        {opensOutside(type) ? (
+          <div class="actions">
+            <Download kind="main" what={what}>
+              {say("open_pdf")}
+            </Download>
+          </div>
+        ) : (
+          <Drawn key={what} what={what} title={title} mediaType={type} />
+        )}
       </>
     );
   return (

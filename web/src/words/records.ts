@@ -3,6 +3,7 @@ import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
   // Files.
+  open_pdf: ["Open the PDF", "打开 PDF"],
   open_alone: ["Open in a window of its own", "在新窗口中打开"],
   not_shown: ["A file of this kind cannot be shown here. Download it to open it.", "此类文件无法在此显示，请下载后打开。"],
   picture_fault: ["This picture could not be shown.", "无法显示这张图片。"],
@@ -10,6 +11,7 @@ export const { say, tell, table } = wordsOf({
   elsewhere: ["{title}: this file is not in the record", "{title}：病历中没有此文件"],
   file_damaged: ["{title}: this file is damaged", "{title}：文件已损坏"],
   file: ["File", "文件"],
+  open_file: ["Open: {title} ({size})", "打开：{title}（{size}）"],
   download_file: ["Download: {title} ({size})", "下载：{title}（{size}）"],
 
   // A record's status.
