@@ -14,15 +14,17 @@ const cases = [
   [android("K"), "Chrome Android", undefined],
   [`${android("K")} EdgA/126.0.0.0`, "Edge Android", undefined],
   ["Mozilla/5.0 (Android 14; Mobile; rv:128.0) Gecko/128.0 Firefox/128.0", "Firefox Android", undefined],
-  [android("Pixel 8 Build/AP2A; wv"), "Chrome Android", "in_app"],
-  [`${android("V2309A")} MicroMessenger/8.0.49`, "WeChat Android", "in_app"],
+  [`${android("V2309A; wv")} VivoBrowser/14.7.0.0`, "Chrome Android", undefined],
+  [`${android("V2309A; wv")} MicroMessenger/8.0.49`, "WeChat Android", "in_app"],
   [`${android("V2309A")} AlipayClient/10.5.96`, "Chrome Android", "in_app"],
   [`${iPhone} Mobile/21F90 Safari/604.1 [FBAN/FBIOS;FBAV/470.0]`, "Safari iPhone", "in_app"],
   [`${iPhone} Mobile/15E148`, "Safari iPhone", "in_app"],
   [`${iPhone} Version/17.5 Mobile/15E148 Safari/604.1`, "Safari iPhone", "install"],
   [`${iPhone} CriOS/126.0 Mobile/15E148 Safari/604.1`, "Chrome iPhone", "install"],
   [mac, "Safari iPad", "install"],
-  [mac, "Safari Mac", undefined, 0],
+  [mac, "Safari Mac", "dock", 0],
+  [android("K").replace("Linux; Android 14; K", "Macintosh").replace("Mobile ", ""), "Chrome Mac", undefined, 0],
+  [mac.replace(/Macintosh.*?\)/, "X11; Linux x86_64)"), "Safari Linux", undefined, 0],
 ];
 
 test("each browser gets its name and its advice, and an installed app gets no advice", () => {

@@ -23,7 +23,10 @@ export function AttachmentView({ of: file }: { of: Attachment }) {
       </p>
     );
   const download = (
-    <Button icon="download" onPress={() => save(new Blob([bytes], { type: isDrawn(type) ? type : "application/octet-stream" }), file.file_name)}>
+    <Button
+      icon="download"
+      onPress={() => save(new Blob([bytes], { type: isDrawn(type) ? type : "application/octet-stream" }), file.file_name)}
+    >
       {tell(opensOutside(type) ? "open_file" : "download_file", { title, size: formatSize(bytes.length) })}
     </Button>
   );

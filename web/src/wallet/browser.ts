@@ -20,14 +20,18 @@ export function deviceOf(agent: Agent): { browser?: string; system?: string } {
   return { browser, system: systemOf(agent) };
 }
 
+// Android's mark of a web view, "; wv)", is not here, because the browsers of several phone makers have it too.
 const otherApps =
-  /MicroMessenger|AlipayClient|DingTalk|Weibo|\bQQ\/|Lark\/|Bytedance|aweme|baiduboxapp|FBAN|FBAV|FB_IAB|Instagram|\bLine\/|KAKAOTALK|Snapchat|LinkedInApp|\bGSA\/|; wv\)/;
+  /MicroMessenger|AlipayClient|DingTalk|Weibo|\bQQ\/|Lark\/|Bytedance|aweme|baiduboxapp|FBAN|FBAV|FB_IAB|Instagram|\bLine\/|KAKAOTALK|Snapchat|LinkedInApp|\bGSA\//;
+
+export type AdviceKind = "in_app" | "install" | "dock";
 
 // Says why a new patient should move before they use their invitation. Another app's browser keeps the data inside that
-// app. On iOS, a browser tab loses it after a week without a visit, and the home screen has a separate storage.
-export function adviceFor(agent: Agent, isInstalled: boolean): "in_app" | "install" | undefined {
+// app. A tab of Safari, or of any browser on iOS, loses it after a week without a visit, and an installed app has a separate storage.
+export function adviceFor(agent: Agent, isInstalled: boolean): AdviceKind | undefined {
   if (isInstalled) return undefined;
   if (otherApps.test(agent.userAgent)) return "in_app";
+  if (systemOf(agent) === "Mac" && deviceOf(agent).browser === "Safari") return "dock";
   if (!isIos(agent)) return undefined;
   return /Safari\//.test(agent.userAgent) ? "install" : "in_app";
 }

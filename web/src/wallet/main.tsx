@@ -49,7 +49,7 @@ function Screen({ newer }: { newer: ServiceWorker | null }) {
   const fault = family.fault ?? person?.fault;
   const advice = adviceFor(navigator, isInstalled());
 
-  if (fault) return advice === "in_app" && /^no_(?!module)/.test(fault) ? plain(<Advice kind={advice} />) : personal(<FaultPage fault={fault} />);
+  if (fault) return advice === "in_app" && /^no_(?!module)/.test(fault) ? plain(<Advice kind={advice} fault={fault} />) : personal(<FaultPage fault={fault} />);
   if (!person || isOpeningDemo) return plain(<Loading />);
   if (advice && !isStaying && !family.people.some(hasBegun)) return plain(<Advice kind={advice} onStay={() => setStaying(true)} />);
   if (!person.standing.has_keys) return plain(<Entrance />);
