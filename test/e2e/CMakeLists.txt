@@ -56,7 +56,7 @@ stories_of(web pages front_desk record_numbers staff_pages access_end bedside do
 stories_of(web ask following_pages documents held held_feeds leaving lost_phone family_phone paper_patient majority phone_files phone_failover)
 stories_of(web sources reports integration_guide everyday_input cautions submissions own_imports take_out)
 stories_of(web after_emergency bars hidden_repeats)
-stories_of(web notifications notification_settings senders browsers family first_run firefox)
+stories_of(web notifications notification_settings senders browsers family first_run firefox webkit)
 stories_of(web door gateway new_phone ${heavy})
 stories_of(web ehr_launch)
 story(wallet.two_devices SLICE web SCRIPT wallet ARGUMENTS --two-devices)

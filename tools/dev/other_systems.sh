@@ -14,6 +14,8 @@ declare -A evidence=(
   [libturbojpeg0-dev]='<turbojpeg.h>' [zlib1g-dev]='<zlib.h>' [libgtest-dev]='<gtest/gtest.h>' [libgmock-dev]='<gmock/gmock.h>'
   [librapidcheck-dev]='<rapidcheck.h>' [libfprint-2-dev]='<libfprint-2/fprint.h>' [libglib2.0-dev]='<glib-2.0/glib.h>'
   [python3-aiosmtpd]='import aiosmtpd' [python3-hl7]='import hl7' [googletest]=/usr/src/googletest [wasi-libc]=/usr/lib/wasm32-wasi/libc.a
+  [webkit2gtk-driver]=WebKitWebDriver [xvfb]=xvfb-run [python3-gi]='import gi'
+  [gir1.2-webkit2-4.1]='import gi; gi.require_version("WebKit2", "4.1")'
   [libc++-19-dev-wasm32]=/usr/lib/llvm-19/lib/wasm32-wasi/libc++.a [libc++abi-19-dev-wasm32]=/usr/lib/llvm-19/lib/wasm32-wasi/libc++abi.a
   [libclang-rt-19-dev-wasm32]=/usr/lib/llvm-19/lib/clang/19/lib/wasi [libclang-rt-19-dev]=/usr/lib/llvm-19/lib/clang/19/lib/linux
 )

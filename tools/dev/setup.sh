@@ -25,9 +25,10 @@ release_packages=(g++ binaryen dpkg-dev file libfprint-2-dev libglib2.0-dev pkgc
 test_build_packages=(libgtest-dev libgmock-dev googletest librapidcheck-dev)
 # The quick tier runs these.
 quick_test_packages=(chromium faketime python3 openssl)
-# The other tests run these: a second browser, Chinese letters, a reverse proxy, a mail server, tools of the system, and the model
+# The other tests run these: two more browsers, Chinese letters, a reverse proxy, a mail server, tools of the system, and the model
 # checker Spin, which calls GCC.
 slow_test_packages=(firefox-esr fonts-noto-cjk nginx python3-aiosmtpd python3-hl7 valgrind systemd iproute2 curl zstd spin gcc)
+slow_test_packages+=(webkit2gtk-driver gir1.2-webkit2-4.1 python3-gi xvfb xauth)
 clang_packages=(clang-tidy-19 clang-format-19 libclang-rt-19-dev shellcheck)
 # A real object store for tests (0.65 GB): ./dev test --ceph.
 ceph_packages=(ceph-mon ceph-mgr ceph-osd radosgw curl openssl)
