@@ -23,7 +23,7 @@ constexpr RateLimits::Rate wallets_rate{80'000, 1000};
 constexpr double costs_request = 1, costs_hello = 5;
 constexpr double frame_bytes_a_token = 4096, file_bytes_a_token = 32'768;
 constexpr std::string_view wallets_policy =
-    "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' blob:; object-src 'none'; " "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+    "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' blob:; frame-src blob:; object-src 'none'; " "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
 // Only the worker may post to other gateways, and it has no page into which anything could be injected.
 std::string policy_of_wallet_file(std::string_view path, bool is_local) {

@@ -6,7 +6,7 @@ import { Loading, Messages, Notice } from "../parts/index.ts";
 import { say } from "../words/records.ts";
 import { isPicture } from "./documents.ts";
 
-// The browser wallet hands a PDF to the device's own viewer, and its gateway allows no frame for it.
+// The browser wallet hands a PDF to the device's own viewer, because a phone's frame cannot be trusted to show all of it.
 export const opensOutside = (type: string): boolean => !!inBrowser && type === "application/pdf";
 
 // WebKit claims to have a viewer, but on iOS it draws only the first page in a frame, and it blocks the frame of an embedded PDF.
