@@ -21,6 +21,7 @@ import { Later, loadLater } from "./later.tsx";
 import { watchNotificationTaps } from "./notification_taps.ts";
 import { wallet } from "./program.ts";
 import { startRounds } from "./rounds.ts";
+import { WaitingFileDialog } from "./share_sheet.tsx";
 import { needsKeysPage } from "./shut_out.ts";
 import { Switcher } from "./switcher.tsx";
 import { loadTexts } from "./texts.ts";
@@ -48,7 +49,7 @@ function Screen({ newer }: { newer: ServiceWorker | null }) {
   const fault = family.fault ?? person?.fault;
   const advice = adviceFor(navigator, isInstalled());
 
-  if (fault) return advice === "in_app" && /^no_(?!module)/.test(fault) ? plain(<Advice kind={advice} />) : personal(<FaultPage fault={fault} />);
+  if (fault) return advice === "in_app" && /^no_(?!module)/.test(fault) ? plain(<Advice kind={advice} fault={fault} />) : personal(<FaultPage fault={fault} />);
   if (!person || isOpeningDemo) return plain(<Loading />);
   if (advice && !isStaying && !family.people.some(hasBegun)) return plain(<Advice kind={advice} onStay={() => setStaying(true)} />);
   if (!person.standing.has_keys) return plain(<Entrance />);
@@ -68,6 +69,7 @@ function App() {
       <Fragment key={family.shown?.worker.folder}>
         <Screen newer={newer} />
         <UnlockAgainDialog />
+        <WaitingFileDialog />
       </Fragment>
       <HelpDialog>
         <Later draw={(pages) => <pages.Help key={family.shown?.worker.folder} isUnlocked={!!family.unlock && family.shown?.state === "open"} />} />
