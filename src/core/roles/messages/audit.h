@@ -115,7 +115,7 @@ struct LogList {
   static auto fields(auto& self, auto visit) { return visit(self.entries, self.is_all); }
 };
 
-// Returns a number that changes with every emergency request, error report, review, order and invitation.
+// Returns a number that changes with every emergency request, error report, review, order, invitation and change by staff.
 struct AskRevision {
   static auto fields(auto& /*self*/, auto visit) { return visit(); }
 };

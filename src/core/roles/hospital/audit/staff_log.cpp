@@ -108,6 +108,14 @@ void log_staff_event(WriteSet& step, StaffEvent event) {
   staff_chain.append(step, row.number, encode(StaffEntry{row.number, head.hash, std::move(event)}));
 }
 
+std::uint64_t staff_change_revision(const WriteSet& step) {
+  constexpr std::size_t recent = 32;
+  const StaffList changes = staff_list(StaffFacet::kind, staff_kind_name(StaffKind::change));
+  std::uint64_t newest = 0;
+  for (const auto& [position, row] : staff_rows(step, changes, {}, Time(), recent)) newest = std::max(newest, row.number);
+  return newest;
+}
+
 void log_node_action(WriteSet& step, std::string_view action, const Identity& subject, Time now, std::string_view details,
                      const StaffActor& actor) {
   StaffEvent event{.time = now, .id = ~staff_chain.head(step).number, .actor = actor, .action = {std::string(action)}};

@@ -17,6 +17,8 @@ constexpr std::uint64_t repeated_view_window = 3'600'000;  // ms
 // Appends the event, unless the log has it. A view or a refused operation leaves out the patients for whom the same one is
 // logged within repeated_view_window, and is dropped if that leaves nothing new.
 void log_staff_event(WriteSet& step, StaffEvent event);
+// Returns a number that rises when a change is logged, or a recent one gets its outcome. Views leave it as it is.
+[[nodiscard]] std::uint64_t staff_change_revision(const WriteSet& step);
 // Logs a change that the node makes without an operation of its staff. `subject` is listed if it is a patient.
 void log_node_action(WriteSet& step, std::string_view action, const Identity& subject, Time now, std::string_view details = {},
                      const StaffActor& actor = {.channel = StaffChannel::node});

@@ -55,6 +55,20 @@ TEST_F(StaffLog, AChangeHasTwoEntriesAndOneRowHoweverOftenItIsSent) {
   EXPECT_EQ(AccessLog(step).head(), LogHead());
 }
 
+TEST_F(StaffLog, OpenConsolesHearOfAChangeAndOfItsLateOutcomeButNotOfAView) {
+  const auto revision = [&] { return staff_change_revision(WriteSet(tables)); };
+  StaffEvent dismissal = event("colin", StaffKind::change, "revoke", {});
+  dismissal.outcome = StaffOutcome::started;
+  add(dismissal);
+  EXPECT_EQ(revision(), 1U);
+  add(event("dana", StaffKind::change, "invite", {}));
+  add(event("dana", StaffKind::view, "records", {ann}));
+  EXPECT_EQ(revision(), 2U);
+  dismissal.outcome = StaffOutcome::done;
+  add(dismissal);
+  EXPECT_EQ(revision(), 4U);
+}
+
 TEST_F(StaffLog, PollingAddsOnlyNewPatientsUntilAnHourHasPassed) {
   for (int i = 0; i < 100; ++i) add(event("colin", StaffKind::view, "records", {ann}));
   add(event("colin", StaffKind::view, "records", {ann, ben}));

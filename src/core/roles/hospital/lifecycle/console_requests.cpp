@@ -1,5 +1,6 @@
 // Handles the admin console's requests that need several topics: reviews, invitations, and the revision by which it notices changes.
 #include "core/roles/hospital/audit/emergency_review.h"
+#include "core/roles/hospital/audit/staff_log.h"
 #include "core/roles/hospital/lifecycle/console_indexes.h"
 #include "core/roles/hospital/lifecycle/orders.h"
 #include "core/roles/hospital/patients/invitations.h"
@@ -11,7 +12,7 @@ namespace caduceus::roles {
 
 Checked<std::uint64_t> handle(const RequestContext& context, const AskRevision& /*request*/) {
   return console_revision(context.step) + error_report_revision(context.step) + number_revision(context.step) +
-         order_revision(context.step);
+         order_revision(context.step) + staff_change_revision(context.step);
 }
 
 Checked<ReviewOutcome> handle(const RequestContext& context, const ReviewEmergency& request) {
