@@ -71,6 +71,39 @@ async function oneUnlockAndNothingLeft() {
   assert.doesNotMatch(drawn, /Mammogram|Nothing was found/);
 }
 
+async function anAddressKeepsItsPerson() {
+  const { page } = tab;
+  const isAt = (person, heading) => Promise.all([isShown(person), tab.heading(heading).waitFor()]);
+  await tab.to('Health');
+  await tab.follow('Add photos or records');
+  await tab.heading('Add photos or records').waitFor();
+  const address = page.url();
+  await page.reload();
+  await tab.unlock();
+  await isAt(child, 'Add photos or records');
+  await page.locator('input[type=file]').setInputFiles(net.file('letter.pdf', '%PDF-1.4\n%%EOF\n'));
+  await tab.fill('What is it?', 'Letter from school');
+  await look(tab, 'add');
+  await tab.press(`Add to ${child.name}'s records`);
+  await page.locator('.notice.good', { hasText: `For ${child.name}` }).waitFor();
+  await tab.to('Sharing');
+  await tab.follow(`Who read ${child.name}'s records`);
+  await tab.heading(`Who read ${child.name}'s records`).waitFor();
+  assert.doesNotMatch(`${page.url()} ${await page.title()}`, /Teodor|Marin/);
+
+  await switchTo(parent);
+  const home = page.url();
+  for (const open of [() => page.goBack(), () => page.goto(address), () => page.goto(`${net.origin}/wallet/#/sharing/card`)]) {
+    await open();
+    await page.waitForURL(home);
+    await isAt(parent, 'Home');
+  }
+  await page.goto('about:blank');
+  await page.goto(address);
+  await tab.unlock();
+  await isAt(child, 'Add photos or records');
+}
+
 async function newsOfTheOther() {
   await switchTo(parent);
   await net.ask(child.card, 'an earache');
@@ -119,4 +152,4 @@ async function removeAndAddAgain() {
   await tab.sees('an earache');
 }
 
-await runSteps(net, [linkAddsChild, oneUnlockAndNothingLeft, newsOfTheOther, codeForTheOther, removeAndAddAgain]);
+await runSteps(net, [linkAddsChild, oneUnlockAndNothingLeft, anAddressKeepsItsPerson, newsOfTheOther, codeForTheOther, removeAndAddAgain]);

@@ -5,8 +5,15 @@ import { onPersonChange } from "./person_change.ts";
 
 export type Path = readonly string[];
 
+let root = "#/";
+
+// An app that holds several people begins every address with the shown one (wallet/address.ts).
+export function setRoot(start: string): void {
+  root = start;
+}
+
 export function addressOf(...path: Path): string {
-  return `#/${path.map(encodeURIComponent).join("/")}`;
+  return `${root}${path.map(encodeURIComponent).join("/")}`;
 }
 
 export function go(...path: Path): void {
@@ -23,7 +30,7 @@ function decoded(part: string): string {
 
 export function parse(hash: string): Path {
   return hash
-    .replace(/^#?\/?/, "")
+    .replace(/^#?\/?(@\w+)?/, "")
     .split("/")
     .filter(Boolean)
     .map(decoded);
@@ -62,9 +69,14 @@ export function usePath(): Path {
   return parse(hash);
 }
 
-// Scrolls a page that was just drawn to where it was left, or to its beginning.
-export function scrollBack(): void {
-  scrollTo(0, (left.get(`${entry()} scroll`) as number | undefined) ?? 0);
+// Scrolls a page that was just drawn to where it was left, or to its beginning. One that is loading may be too short for that, so
+// this goes on until it has loaded, or somebody scrolls up.
+let frame = 0;
+export function scrollBack(top = (left.get(`${entry()} scroll`) as number | undefined) ?? 0): void {
+  cancelAnimationFrame(frame);
+  scrollTo(0, top);
+  const reached = scrollY;
+  if (reached < top && document.querySelector(".loading")) frame = requestAnimationFrame(() => scrollY < reached || scrollBack(top));
 }
 
 // As useState, and the value is there again when somebody comes back to the page.

@@ -46,7 +46,7 @@ export class Person {
     await link.click();
     await link.and(this.page.locator('[aria-current]')).waitFor();
   }
-  account(entry) { return this.to('Account').then(() => this.page.locator(`main .menu:has([href$="/devices"]) a[href="#/account/${entry}"]`).click()); }
+  account(entry) { return this.to('Account').then(() => this.page.locator(`main .menu:has([href$="/devices"]) a[href$="/account/${entry}"]`).click()); }
   button(name, within = this.page) { return within.getByRole('button', { name: this.reads(name) }); }
   link(name, within = this.page) { return within.getByRole('link', { name: this.reads(name) }); }
   field(name) { return this.page.getByLabel(this.reads(name)); }

@@ -31,8 +31,9 @@ export function recoverOnComputer(net, name, code) {
 }
 
 export async function seesRecords(tab, ...titles) {
+  await tab.isOpen();
   await tab.page.evaluate(() => {
-    location.hash = '#/health/records';
+    location.hash = `${document.querySelector('a.brand').hash}health/records`;
   });
   for (const title of titles) await tab.sees(title);
 }

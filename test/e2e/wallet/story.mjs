@@ -70,7 +70,7 @@ export async function begin(net, her) {
     await her.tab.look();
     await her.tab.choosePassword();
     her.code = await her.tab.confirmCode();
-    expect(!her.tab.page.url().includes('#'), 'the invitation stays in the history');
+    expect(!her.tab.page.url().includes(new URL(link).hash), 'the invitation stays in the history');
     await her.tab.page.locator('main .loading').waitFor();
   });
   release();

@@ -4,7 +4,8 @@ import { useState } from "preact/hooks";
 import { isForPatient } from "../audience.ts";
 import { useExplain } from "../problems.ts";
 import { addressOf, useKept } from "../route.ts";
-import { say } from "../words/common.ts";
+import { say, tell } from "../words/common.ts";
+import { subject } from "../words/table.ts";
 import { Icon } from "./icon.tsx";
 import { type OutageEffect, useOutageBox } from "./outage.ts";
 
@@ -100,6 +101,11 @@ export function Empty({ title, children }: { title: ComponentChildren; children?
       {children}
     </div>
   );
+}
+
+// Names the patient at a form's button and in its confirmation, when the user acts for somebody else.
+export function Whose() {
+  return subject.name ? <p class="whose">{tell("whose", { name: subject.name })}</p> : null;
 }
 
 export function Loading() {

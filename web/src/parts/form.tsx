@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
 import { say } from "../words/common.ts";
 import { useWork, WorkNews } from "./button.tsx";
+import { Whose } from "./content.tsx";
 
 interface FormInput {
   children: ComponentChildren;
@@ -24,6 +25,7 @@ export function Form({ children, send, kind = "main", beside, onSend }: FormInpu
     <form noValidate onSubmit={submit}>
       {children}
       <WorkNews of={work} />
+      <Whose />
       <div class="actions">
         <button class={kind} aria-disabled={work.isBusy}>
           {work.isBusy ? say("working") : send}

@@ -1,13 +1,13 @@
 // What holds content: a page, a dialog above it, and a guard around what may fail.
 import { Component, type ComponentChildren } from "preact";
 import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
+import { isForPatient } from "../audience.ts";
 import { addressOf, type Path, scrollBack } from "../route.ts";
 import { say } from "../words/common.ts";
 import { Icon } from "./icon.tsx";
 
 interface PageInput {
   title: string;
-  tabTitle?: string; // in place of a title that must stay out of the browser's history
   lead?: ComponentChildren; // what it is for, in a sentence
   up?: Path; // where "back" leads, on a page below another one
   actions?: ComponentChildren;
@@ -18,7 +18,7 @@ let isFirst = true;
 
 // A page's heading and content. Its heading gets the focus when somebody comes to it, so that a screen reader says where
 // one is.
-export function Page({ title, tabTitle = title, lead, up, actions, children }: PageInput) {
+export function Page({ title, lead, up, actions, children }: PageInput) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     scrollBack();
@@ -26,8 +26,9 @@ export function Page({ title, tabTitle = title, lead, up, actions, children }: P
     isFirst = false;
   }, []);
   useEffect(() => {
-    document.title = `${tabTitle} · Caduceus`;
-  }, [tabTitle]);
+    // The browser's history keeps titles, and a patient's headings name people, records and tests: see patient/pages.tsx.
+    if (!isForPatient()) document.title = `${title} · Caduceus`;
+  }, [title]);
   return (
     <div class="page">
       {up && (

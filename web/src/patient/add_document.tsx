@@ -4,7 +4,21 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import type { PatientInputs } from "../api_types.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Choice, Dialog, FileField, Form, Loading, Messages, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
+import {
+  Button,
+  Choice,
+  Dialog,
+  FileField,
+  Form,
+  Loading,
+  Messages,
+  Notice,
+  Page,
+  TextField,
+  Tick,
+  Troubles,
+  Whose,
+} from "../parts/index.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/submissions.ts";
 import { call, recordAddress, useReport } from "./operations.ts";
@@ -66,6 +80,7 @@ function Outcome({ of: { report, lines, isConverted } }: { of: Added }) {
   return (
     <>
       <Notice tone="good">
+        <Whose />
         <Messages of={lines.slice(0, 1)} />
         {isConverted && <p>{say("document_converted")}</p>}
       </Notice>

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import type { GivenConsent, GivenGrant, PatientInputs, ProposedRecord, RecordProposal } from "../api_types.ts";
 import { formatList } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Details, Tick, useWork, WorkNews } from "../parts/index.ts";
+import { Details, Tick, useWork, Whose, WorkNews } from "../parts/index.ts";
 import { useHistoryState } from "../route.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { say as sayConsent } from "../words/consent.ts";
@@ -145,6 +145,7 @@ export function ShareForm({ children, following, beside, inputFor, onGranted }: 
     <form noValidate onSubmit={(event) => event.preventDefault()}>
       {children}
       <WorkNews of={work} />
+      <Whose />
       <div class="actions ways-to-share">
         {!following.mustFollow && button(false, say("share_these"))}
         {following.isOffered && button(true, say(following.hasChosen ? "share_and_new" : "only_new"))}

@@ -183,12 +183,13 @@ function DenyDialog({ to: request, onClose }: { to: PatientRequestRow; onClose: 
 const another = "?"; // no doctor is called so
 
 // Lets a doctor read records that he did not ask for.
-// `first` is the record from whose page she came.
-export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: string }) {
+// `first` is the record from whose page she came. A renewal's `offer` stands for its doctor, whose name stays out of the address.
+export function GivePage({ first, offer }: { first?: string; offer?: string }) {
   const status = useReport("status", { offline: true });
-  const doctors = status.report?.doctors;
-  const [doctor, setDoctor] = useState(forDoctor);
-  const to = doctor ?? doctors?.[0] ?? another;
+  const offers = useReport("offers", offer ? { offline: true } : undefined);
+  const doctors = offer && !offers.report ? undefined : status.report?.doctors;
+  const [doctor, setDoctor] = useState<string>();
+  const to = doctor ?? (offer ? offers.report?.offers.find((one) => one.offer === offer)?.doctor : doctors?.[0]) ?? another;
   const reader = to === another ? undefined : to;
   const asked = doctors && { all: true, reader };
   const { report, error } = useProposal(asked);
@@ -210,7 +211,7 @@ export function GivePage({ first, forDoctor }: { first?: string; forDoctor?: str
   if (granted) return <GrantedPage consent={granted} />;
   return (
     <Page title={say("give_title")} up={["sharing"]}>
-      <Troubles of={{ error: error || status.error }} />
+      <Troubles of={{ error: error || status.error || offers.error }} />
       {doctors ? (
         <ShareForm following={following} inputFor={inputFor} onGranted={setGranted}>
           {doctors.length === 0 && <p>{say("no_doctor_yet")}</p>}

@@ -16,6 +16,8 @@ import { OwnCardPage, SharingPage } from "./sharing.tsx";
 import { SummaryPage } from "./summary.tsx";
 
 export { Help } from "./help.tsx";
+export { OutdatedNotice } from "./outdated_notice.tsx";
+export { speakOf } from "./subject.ts";
 
 export function health([what, which]: Path) {
   if (what === "records") return which ? <RecordPage name={which} /> : <RecordsPage />;
@@ -26,14 +28,14 @@ export function health([what, which]: Path) {
   return topic ? <TopicPage topic={topic} /> : <HealthPage />;
 }
 
-export function sharing([what, which, doctor]: Path) {
+export function sharing([what, which, offer]: Path) {
   if (what === "answer" && which) return <AnswerPage question={which} />;
   if (what === "offer" && which) return <OfferPage id={which} />;
   if (what === "records" && which) return <SharedRecordsPage grant={which} />;
   if (what === "team") return <CareTeamPage hospital={which} />;
   if (what === "history") return <HistoryPage />;
   if (what === "card") return <OwnCardPage />;
-  return what === "give" ? <GivePage first={which} forDoctor={doctor} /> : <SharingPage />;
+  return what === "give" ? <GivePage first={which} offer={offer} /> : <SharingPage />;
 }
 
 export function emergency([what]: Path) {

@@ -120,10 +120,10 @@ function SharedRepeats({ of: offer }: { of: SharingOfferRow }) {
 
 // A doctor has to meet the new keys first. A care team does not.
 function Renewal({ of: offer }: { of: SharingOfferRow }) {
-  const { doctor, kind, team } = offer;
+  const { kind, team } = offer;
   const { title, hint } = offerWords(offer);
   const needsCard = kind === "renewal" && !team;
-  const form = team ? addressOf("sharing", "team", team) : addressOf("sharing", "give", "none", doctor);
+  const form = team ? addressOf("sharing", "team", team) : addressOf("sharing", "give", "none", offer.offer);
   return (
     <Page title={title} up={["home"]} lead={hint}>
       {needsCard && <p>{say("renew_how")}</p>}

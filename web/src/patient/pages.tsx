@@ -1,14 +1,14 @@
 // The patient's five tabs.
 import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
 import { Loading, Shell } from "../parts/index.ts";
-import type { Path } from "../route.ts";
+import { type Path, usePath } from "../route.ts";
 import { say } from "../words/patient.ts";
 import type { AccountExtras } from "./account.tsx";
 import { HelpLink } from "./help_dialog.tsx";
 import { HomePage, useWaiting } from "./home.tsx";
 import { LoadingNotice } from "./loading_notice.tsx";
 import { ReplacedNotice } from "./orders.tsx";
-import { OutdatedNotice } from "./outdated_notice.tsx";
 import { useEarlierName, useOwnName } from "./own_name.tsx";
 import { AfterReleaseWarning } from "./release_warning.tsx";
 
@@ -33,9 +33,20 @@ export function currentPath(path: Path): Path {
   return path;
 }
 
+const tabs = ["home", "health", "sharing", "emergency", "account"] as const;
+
+export function useTab() {
+  const [first] = currentPath(usePath());
+  return tabs.find((one) => one === first) ?? "home";
+}
+
 export function PatientPages({ later, news, switcher, account = {} }: Input) {
   useEarlierName();
-  const page = (tab: Exclude<keyof LaterPages, "Help">) => (rest: Path) => (later ? later[tab](rest, account) : <Loading />);
+  const title = say(useTab());
+  useEffect(() => {
+    document.title = `${title} · Caduceus`;
+  }, [title]);
+  const page = (tab: Exclude<(typeof tabs)[number], "home">) => (rest: Path) => (later ? later[tab](rest, account) : <Loading />);
   const records = (tab: "health" | "sharing" | "emergency") => (rest: Path) =>
     withoutRecords.has([tab, ...rest].join("/")) ? (
       page(tab)(rest)
@@ -51,7 +62,7 @@ export function PatientPages({ later, news, switcher, account = {} }: Input) {
         <>
           {news}
           <ReplacedNotice />
-          <OutdatedNotice />
+          {later && <later.OutdatedNotice />}
           <LoadingNotice />
         </>
       }

@@ -45,7 +45,6 @@ function Known({ of: record }: { of: HeldRecord }) {
   return (
     <Page
       title={record.heading}
-      tabTitle={say("record")}
       up={["health", "records"]}
       lead={
         <>

@@ -105,7 +105,7 @@ export function ResultsPage({ chosen }: { chosen?: string }) {
 function OverTime({ of: series, limits }: { of: ResultSeries; limits: ComponentChildren }) {
   const otherNames = [series.name, ...series.other_names].filter((name) => name !== series.plain_name);
   return (
-    <Page title={series.plain_name} tabTitle={say("results")} up={["health", "results"]}>
+    <Page title={series.plain_name} up={["health", "results"]}>
       <section class="card">
         <p class="latest">
           <Value of={series.latest} />

@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Button, Form, Notice, TextField } from "../parts/index.ts";
 import { say } from "../words/keys.ts";
 import { say as sayWallet } from "../words/wallet.ts";
+import { leavePage } from "./address.ts";
 import { family, lock, nameOf, type Unlock } from "./family.ts";
 import { createPasskey, mayUsePasskey } from "./passkey.ts";
 import { decidePassword, stagePassword } from "./password_change.ts";
@@ -15,7 +16,7 @@ async function change(choose: () => Promise<Unlock>): Promise<void> {
   const { passphrase, passkey } = await choose();
   const folders = family.people.map((one) => one.worker);
   const label = await stagePassword(folders, passphrase, passkey);
-  history.replaceState(null, "", location.pathname);
+  leavePage();
   await decidePassword(folders, label).finally(lock); // the next start settles it, and says how
 }
 

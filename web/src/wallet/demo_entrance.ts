@@ -1,6 +1,7 @@
 // Opens the fictional patient of `caduceus try`, whose start page links here with the recovery code.
 import { demoPassword } from "../demo/password.ts";
 import { go } from "../route.ts";
+import { leavePage } from "./address.ts";
 import { addPerson, enter, family, hasBegun, type Standing, shownPerson, unlockAll } from "./family.ts";
 import { ask } from "./program.ts";
 import { updateStanding } from "./shut_out.ts";
@@ -10,7 +11,7 @@ const showHome = () => go("home"); // where the doctor's request waits
 
 export async function enterDemo(): Promise<void> {
   const json = decodeURIComponent(location.hash.slice("#demo=".length).replace(/../g, "%$&"));
-  history.replaceState(null, "", location.pathname);
+  leavePage();
   const { identity, code } = JSON.parse(json) as { identity: string; code: string };
   if (family.people.some(hasBegun)) {
     await unlockAll(unlock); // fails for records under any other password, so those are never replaced

@@ -1,4 +1,5 @@
 // The front desk's code that waits to be used, from the link that opened the app or from a scan.
+import { leavePage } from "./address.ts";
 import { isInstalled, isIos } from "./browser.ts";
 import { family, redraw } from "./family.ts";
 
@@ -13,7 +14,7 @@ export const linkWithCode = () => `${location.origin}${location.pathname}${deskC
 
 export function setDeskCode(text: string): void {
   deskCode = bareCode(text);
-  if (!deskCode && inAddress()) history.replaceState(null, "", location.pathname);
+  if (!deskCode && inAddress()) leavePage();
   redraw();
 }
 

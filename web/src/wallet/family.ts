@@ -5,6 +5,7 @@ import { cardVersion, forgetCards, keepCard } from "../patient/kept_cards.ts";
 import { forgetPush, type Subscriber } from "../patient/push_subscription.ts";
 import { announcePersonChange } from "../person_change.ts";
 import { say } from "../words/wallet.ts";
+import { addressTo, isAddressed, leavePage } from "./address.ts";
 import { missingFeature } from "./browser.ts";
 import { createFolder, listFolders, readNote, removeFolder } from "./folders.ts";
 import { Fault, type FaultKind } from "./messages.ts";
@@ -112,6 +113,11 @@ function endAll(fault: FaultKind): void {
   redraw();
 }
 
+// Going back never changes the person.
+function checkAddress(): void {
+  if (family.shown) addressTo(family.shown.worker.folder, family.people.length === 1);
+}
+
 // Takes the folders for this tab, from any other one.
 export async function loadFamily(onChange: () => void): Promise<void> {
   redraw = onChange;
@@ -126,9 +132,12 @@ export async function loadFamily(onChange: () => void): Promise<void> {
     family.people = await Promise.all(folders.map(loadPerson));
     if (family.fault) return endAll(family.fault);
     const { people } = family;
-    const first = people.find((one) => one.standing.has_keys) ?? people.find(hasBegun) ?? people[0];
+    const withKeys = people.filter((one) => one.standing.has_keys);
+    const first = withKeys.find((one) => isAddressed(one.worker.folder)) ?? withKeys[0] ?? people.find(hasBegun) ?? people[0];
     for (const person of people) if (person !== first && !hasBegun(person)) await erase(person);
     family.shown = first;
+    checkAddress();
+    addEventListener("hashchange", checkAddress); // before any page listens
     redraw();
   } catch (error) {
     endAll(family.fault ?? (error instanceof Fault ? error.kind : "no_storage"));
@@ -144,7 +153,8 @@ export function lock(): void {
 export function show(person: Person): void {
   if (person !== family.shown) {
     family.shown = person;
-    history.replaceState(null, "", location.pathname);
+    checkAddress();
+    leavePage();
     announcePersonChange();
   }
   redraw();
@@ -177,7 +187,7 @@ export const appPasskey = () => family.people.filter((one) => one.standing.has_k
 // Opens everybody's records, and shows the first person for whom that works.
 export async function unlockAll(unlock: Unlock): Promise<void> {
   const people = family.people.filter((one) => one.standing.has_keys);
-  people.sort((a, b) => Number(b === family.shown) - Number(a === family.shown)); // a tapped notification may have chosen
+  people.sort((a, b) => Number(b === family.shown) - Number(a === family.shown)); // the address has chosen
   const attempts = people.map((person) => open(person, unlock.passphrase));
   for (const [i, person] of people.entries()) {
     await attempts[i];
@@ -269,6 +279,6 @@ export async function removeOpenPerson(): Promise<void> {
   await erase(shownPerson());
   const next = family.people.find((one) => one.standing.has_keys);
   if (next) return show(next);
-  history.replaceState(null, "", location.pathname);
+  leavePage();
   lock();
 }

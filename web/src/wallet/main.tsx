@@ -7,6 +7,7 @@ import { watchNames } from "../names.ts";
 import { Loading } from "../parts/index.ts";
 import { draw, Frame } from "../parts/shell.tsx";
 import { HelpDialog, HelpLink } from "../patient/help_dialog.tsx";
+import { speakOf } from "../patient/subject.ts";
 import { loadProblems } from "../problems.ts";
 import { onLanguage } from "../words/language.ts";
 import { Advice } from "./advice.tsx";
@@ -61,6 +62,7 @@ function Screen({ newer }: { newer: ServiceWorker | null }) {
 
 function App() {
   const newer = useUpdate(!!family.shown);
+  speakOf(family.unlock && family.shown?.status, family.shown?.formerName);
   if (useIdleLock(!!family.unlock)) return <Frame><ClosingPage /></Frame>;
   // The key discards every component's state with the person.
   return (

@@ -15,6 +15,7 @@ export const { say, tell, table } = wordsOf({
   show_older: ["Show older ones", "显示更早的内容"],
   working: ["One moment…", "请稍候…"],
   loading: ["Loading…", "正在加载…"],
+  whose: ["For {name}", "为{name}办理"],
   optional: ["optional", "选填"],
   try_again: ["Try again", "重试"],
   download: ["Download", "下载"],

@@ -16,9 +16,12 @@ type NameOf<Place extends string> = Place extends `${infer Name}|${string}` ? Na
 type NamesIn<T extends string> = T extends `${string}{${infer Place}}${infer Rest}` ? NameOf<Place> | NamesIn<Rest> : never;
 type Values<T extends string, Value> = [NamesIn<T>] extends [never] ? [] : [values: Record<NamesIn<T>, Value>];
 
+// The person whom the texts are about, where that is not their reader (patient/subject.ts). Any text may name them as {whose}.
+export const subject = { name: "", reword: (text: string) => text };
+
 // Takes a text apart: at even places what stands there, at odd places what is in braces.
 function split(text: Text): string[] {
-  return text[language() === "zh" ? 1 : 0].split(/[{}]/);
+  return subject.reword(text[language() === "zh" ? 1 : 0]).split(/[{}]/);
 }
 
 function choose(place: string, values: Record<string, unknown>): { name: string; chosen?: string } {
@@ -36,7 +39,7 @@ export function wordsOf<const Table extends Record<string, Text>>(table: Table) 
 
     // Returns a text.
     say<Key extends keyof Table>(key: Key, ...values: Values<Table[Key][0], string | number>): string {
-      const all: Record<string, unknown> = values[0] ?? {};
+      const all: Record<string, unknown> = { whose: subject.name, ...values[0] };
       return split(table[key]!)
         .map((part, i) => {
           if (i % 2 === 0) return part;
@@ -49,7 +52,7 @@ export function wordsOf<const Table extends Record<string, Text>>(table: Table) 
     // Returns a text for a page: a value may be an element, and one in another script does not disturb the words
     // around it.
     tell<Key extends keyof Table>(key: Key, ...values: Values<Table[Key][0], ComponentChildren>): VNode {
-      const all: Record<string, ComponentChildren> = values[0] ?? {};
+      const all: Record<string, ComponentChildren> = { whose: subject.name, ...values[0] };
       const parts = split(table[key]!).map((part, i) => {
         if (i % 2 === 0) return part;
         const { name, chosen } = choose(part, all);
