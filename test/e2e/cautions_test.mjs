@@ -117,6 +117,8 @@ async function theCardDoesNotWaitForASync(phone) {
   const slow = (request, pass) => (request.method === 'GET' ? pass(request) : new Promise((_, fail) => held.push(fail)));
   await net.whileMeddling(slow, async () => {
     await phone.unlock();
+    await phone.sees('Checking for new records');
+    assert.equal(await phone.page.locator('.notice.warning').count(), 0, 'nothing is known to be wrong yet');
     await phone.sees(notice);
     await until('the wallet waits for its hospital', () => held.length > 0);
     const answered = await phone.page.evaluate(() => calls.length);

@@ -128,6 +128,10 @@ async function decidesAboutSingleRecords() {
   await app.confirm('Take back');
   await recordCard('Depression').getByText('Taken back').waitFor();
   await line('problems', 'Depression').waitFor({ state: 'detached' });
+  await app.to('Sharing');
+  await app.sees('Shared until');
+  assert.equal(await app.page.getByText(/You shared \d/).count(), 0, 'the count of what was chosen at first');
+  await app.to('Home');
 }
 
 async function followsAtANewHospital() {

@@ -1,7 +1,7 @@
 // What changes by itself, and the hooks for it: reports of the program, its progress, and the connection to it. The
 // program tells its news without being asked. All tabs share one stream: a browser opens six connections to an address,
 // and a stream keeps one for itself.
-import { useCallback, useEffect, useRef, useState } from "preact/hooks";
+import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Answer, CallError, client, me, onUnanswered, type Operations, type Party } from "./api.ts";
 import { keepCodes, type WithCodes } from "./message_codes.ts";
 import { onPersonChange } from "./person_change.ts";
@@ -125,15 +125,17 @@ interface Kept {
   answer: Answer<object>;
 }
 
-// Answers that were shown. Who goes back sees them at once.
+// Answers that were shown. Who goes back sees them at once, unless there was news since.
 const kept = new Map<string, Kept>();
 const mostKept = 50;
 
 // Requests on their way. Whatever else on the page wants the same shares them, until there is news.
 const underWay = new Map<string, Promise<Kept>>();
 let order = 0;
-onEvent((heard) => {
-  if (heard.news !== undefined) underWay.clear();
+let orderAtNews = 0;
+onNews(() => {
+  underWay.clear();
+  orderAtNews = order;
 });
 
 onPersonChange(() => {
@@ -172,6 +174,9 @@ export function reports<All extends Operations>(party: Party, leading?: [string,
     // An answer stays until that in another language is there: a page that went blank would lose what was typed or ticked.
     const what = JSON.stringify([party, name, input]);
     const key = language() + what;
+    // What is on the screen stays until it is replaced, but nothing that is known to be old is put there. The leading
+    // report is always on the screen, and a phone's emergency card cannot wait for it.
+    const outdated = useMemo(() => (what === leadingWhat ? 0 : orderAtNews), [what]);
     const [failure, setFailure] = useState({ key, error: "" });
     const [, draw] = useState(0);
     const shown = useRef<string | undefined>(key);
@@ -213,7 +218,8 @@ export function reports<All extends Operations>(party: Party, leading?: [string,
       return look();
     }, [look]);
 
-    const answer = kept.get(what)?.answer as Answer<All[Name]["report"]> | undefined;
+    const found = kept.get(what);
+    const answer = (found && found.order > outdated ? found.answer : undefined) as Answer<All[Name]["report"]> | undefined;
     return {
       report: answer?.report,
       troubles: answer?.troubles ?? [],

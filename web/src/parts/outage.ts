@@ -7,6 +7,7 @@ const ranking = [
   "sign_out", // a lost phone is not signed out yet
   "connection", // the app cannot reach its program or a hospital
   "choice", // a hospital has not confirmed what the patient chose
+  "updating", // no box yet: the records are being brought up to date
   "records", // records are missing or out of date
   "error", // a part of the page could not be loaded
   "history", // the list of accesses may be incomplete

@@ -35,6 +35,11 @@ export function Completeness({ onAsked, maxAge = Infinity }: { onAsked: () => Pr
   useEffect(() => {
     if (!asked || Date.now() - asked.at > maxAge) void ask();
   }, []);
+  // A hospital that did not answer may be back.
+  useEffect(() => {
+    const timer = asked?.troubles.length ? setTimeout(ask, asked.at + 60_000 - Date.now()) : undefined;
+    return () => clearTimeout(timer);
+  }, [asked]);
   const end = useEndOfRepresentation();
   if (end) return <p class="hint">{sayLater("history_ends", { day: formatDay(end) })}</p>;
   if (!asked)

@@ -31,12 +31,14 @@ export function ContinuingNotice({ of: access }: { of: ContinuingAccess }) {
 }
 
 function EndAccessDialog({ of: access, status, onClose }: { of: ContinuingAccess; status: Status; onClose: () => void }) {
+  const { again } = useReport("status", { offline: true });
   const [removesLocks, setRemovesLocks] = useState(true);
   // A scan of an older kind cannot stay beside a card.
   const locks = status.enrol_again ? [] : access.remove;
   const end = async () => {
     const remove = removesLocks && locks.length > 0 ? locks : undefined;
     await call("emergency-card", { renew: true, replace: status.enrol_again, remove, patience: 0 });
+    await again(); // Until then, the page behind the dialog has the old card.
     onClose();
     go("emergency"); // That page shows the new card.
   };

@@ -43,30 +43,31 @@ export function MakeCard({ status, onChange }: Setup) {
 }
 
 export function EmergencyCard({ status, onChange }: Setup) {
-  const [card, setCard] = useState<{ code?: string; made?: number; error?: string }>();
+  const [loaded, setLoaded] = useState({ version: "", error: "" });
   const [showsNumber, setShowsNumber] = useState(false);
   const name = useRepresented();
   const hasCard = status.locks.includes("card");
   const version = cardVersion(status);
   const cancelWhy = useEndOfRepresentation() ? say("cancel_their_card_why", { name }) : say("cancel_card_why");
+  const card = keptCards.get(version);
+  const error = loaded.version === version ? loaded.error : "";
   useEffect(() => {
-    setCard(keptCards.get(version));
     if (!version) return;
     keepCard(version, () => call("emergency-card", { offline: true })).then(
-      () => setCard(keptCards.get(version)),
-      (reason: Error) => setCard({ error: reason.message }),
+      () => setLoaded({ version, error: "" }),
+      (reason: Error) => setLoaded({ version, error: reason.message }),
     );
   }, [version]);
   const cancel = () => call("emergency-remove", { lock: "card", patience: 0 }).then(onChange);
   return (
     <section class={card?.code || showsNumber ? "year on-paper" : "year"}>
       <h2>{name ? say("card_of", { name }) : say("emergency_card")}</h2>
-      <Troubles of={{ error: card?.error }} />
+      <Troubles of={{ error }} />
       {status.card_waits && <p role="status">{say("card_waits")}</p>}
-      {version && !card && <Loading />}
+      {version && !card && !error && <Loading />}
       {hasCard && card?.code && <PaperCard code={card.code} made={card.made} />}
       <p>{name ? say("their_card_is_key", { name }) : say("card_is_key")}</p>
-      {hasCard && card && !card.code && !card.error && <p>{say("card_elsewhere")}</p>}
+      {hasCard && card && !card.code && <p>{say("card_elsewhere")}</p>}
       <div class="actions">
         <MakeCard status={status} onChange={onChange} />
         {hasCard && <ConfirmedChange label={say("cancel_card")} effect={cancelWhy} change={cancel} />}

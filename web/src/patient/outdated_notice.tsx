@@ -1,14 +1,17 @@
 // Says that the records on this device are those of an earlier sync, as after an unlock or without a connection.
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { formatTime } from "../format.ts";
 import { hear } from "../live.ts";
-import { OutageNotice } from "../parts/index.ts";
+import { OutageNotice, Progress } from "../parts/index.ts";
+import { useOutageBox } from "../parts/outage.ts";
 import { usePath } from "../route.ts";
 import { say } from "../words/patient.ts";
 import { useReport } from "./operations.ts";
 
 // The QR code of these pages has to stay on the first screen. The card's allergies have a warning of their own.
 const withCode = new Set(["emergency", "sharing/card"]);
+
+const usualUpdate = 15_000; // ms; until then the app is only loading, and nothing is wrong
 
 export function OutdatedNotice() {
   const { report: status, again } = useReport("status", { offline: true });
@@ -26,7 +29,16 @@ export function OutdatedNotice() {
     if (before.current !== undefined && isOutdated !== undefined) hear({ news: 0 });
     before.current = isOutdated;
   }, [isOutdated]);
+  const [isOverdue, setOverdue] = useState(false);
+  useEffect(() => {
+    setOverdue(false);
+    const timer = setTimeout(() => setOverdue(!!isOutdated), usualUpdate);
+    return () => clearTimeout(timer);
+  }, [isOutdated]);
+  const isUpdating = !!isOutdated && mayUpdate && !isOverdue;
+  useOutageBox(isUpdating && "updating");
   if (!isOutdated || status.last_sync === null || withCode.has(path)) return null;
+  if (isUpdating) return <Progress text={say("updating")} />;
   return (
     <div class="app-news">
       <OutageNotice effect="records" title={say("current_as_of", { time: formatTime(status.last_sync) })}>

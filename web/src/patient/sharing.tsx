@@ -4,7 +4,7 @@ import type { GivenConsent, GivenGrant, PatientGrantRow } from "../api_types.ts"
 import { formatList, formatTime } from "../format.ts";
 import { doctorSpeciality, hospitalName, listedDoctor, loggedName } from "../names.ts";
 import { GivenBy } from "../parts/given_by.tsx";
-import { Button, Card, Details, Empty, List, Loading, Notice, Page, Troubles } from "../parts/index.ts";
+import { Button, Card, Details, Empty, List, Loading, Notice, Page, Troubles, Whose } from "../parts/index.ts";
 import { Qr } from "../parts/qr.tsx";
 import { addressOf } from "../route.ts";
 import { save } from "../save.ts";
@@ -87,7 +87,12 @@ export function SharingPage() {
   return (
     <Page title={say("sharing")}>
       <Standings isBrief />
-      {stopped && <Notice tone="good">{tell("taken_back", factsOf(stopped))}</Notice>}
+      {stopped && (
+        <Notice tone="good">
+          <Whose />
+          {tell("taken_back", factsOf(stopped))}
+        </Notice>
+      )}
       <Troubles of={{ error, troubles }} />
       <Requests />
       {!report && !error && <Loading />}
@@ -140,10 +145,6 @@ function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
   const lapsed = grants.filter((grant) => !served.has(grant.hospital));
   const { doctor, team } = grants[0]!;
   const hasLeft = dismissed.includes(doctor);
-  const reads = accesses?.filter(
-    (one) => one.kind === "consented" && (one.doctor === doctor || grants.some(({ grant }) => grant === one.grant)),
-  );
-  const last = reads?.at(-1);
   return (
     <Card
       title={<bdi>{doctor === "care-team" ? readerName({ doctor, team }) : loggedName(doctor)}</bdi>}
@@ -162,9 +163,9 @@ function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
       {waiting.length > 0 && <Notice tone="warning">{tell("being_revoked", factsOf(waiting))}</Notice>}
       {lapsed.length > 0 && <Notice tone="warning">{sayFollowing("lapsed", factsOf(lapsed))}</Notice>}
       {grants.some((grant) => grant.undelivered) && <Notice tone="warning">{sayFollowing("unconfirmed")}</Notice>}
-      {reads && <span class="tag">{last ? say("last_read", { time: formatTime(last.time) }) : say("not_read")}</span>}
       {answers.map((answer) => (
         <div key={keyOf(answer)} class="grant">
+          {accesses && <LastRead of={answer} accesses={accesses} />}
           <GrantWords of={answer.filter((grant) => !grant.revoked)} />
           <GivenBy of={answer[0]!.given_by} />
           <a class="button plain" href={addressOf("sharing", "records", answer[0]!.grant)}>
@@ -180,6 +181,11 @@ function PersonCard({ answers, accesses, dismissed, onStop }: PersonInput) {
       ))}
     </Card>
   );
+}
+
+function LastRead({ of: answer, accesses }: { of: Answer; accesses: readonly Access[] }) {
+  const last = accesses.findLast((one) => one.kind === "consented" && answer.some(({ grant }) => grant === one.grant));
+  return <span class="tag">{last ? say("last_read", { time: formatTime(last.time) }) : say("not_read")}</span>;
 }
 
 function Ended({ of: answer }: { of: Answer }) {
@@ -202,13 +208,14 @@ function CoveredRecords({ grant }: { grant: string }) {
   return names.length > 0 ? <NamedRecords names={names} /> : <p>{sayFollowing("nothing_yet")}</p>;
 }
 
-function GrantWords({ of: grants }: { of: readonly GivenGrant[] }) {
+// Only a new consent has a count: its grants list what was chosen, and not what was taken back or added since.
+function GrantWords({ of: grants, isNew }: { of: readonly GivenGrant[]; isNew?: boolean }) {
   const { expires, purpose } = grants[0]!;
   const withRecords = new Set(grants.filter((grant) => !isWithoutRecords(grant)).map((grant) => grant.hospital));
   const onlyStops = grants.filter((grant) => !withRecords.has(grant.hospital));
   return (
     <>
-      <p>{tellConsent("shared", { n: factsOf(grants).n, time: formatTime(expires) })}</p>
+      <p>{tellConsent(isNew ? "shared" : "shared_until", { n: factsOf(grants).n, time: formatTime(expires) })}</p>
       <p>{tell("for_purpose", { purpose })}</p>
       <Followed of={grants} />
       {onlyStops.length > 0 && <p class="hint">{sayFollowing("only_stops", { hospitals: hospitalsOf(onlyStops) })}</p>}
@@ -223,7 +230,8 @@ export function GrantedPage({ consent }: { consent: GivenConsent }) {
   return (
     <Page title={say("allowed")} up={["sharing"]} lead={say("allowed_back")}>
       <Card tone="good" title={<bdi>{readerName(consent)}</bdi>}>
-        <GrantWords of={consent.grants} />
+        <Whose />
+        <GrantWords of={consent.grants} isNew />
       </Card>
       <Troubles of={{ troubles: consent.shortfalls }} />
       {!consent.sent &&

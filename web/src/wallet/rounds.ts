@@ -55,7 +55,8 @@ async function round(person: Person, state: Rounds): Promise<number> {
     const input = JSON.stringify({ device: describeDevice(), batches: state.pages });
     const { report, troubles } = await person.worker.ask<PatientSyncOutput>("sync", input);
     if (!state.report) keepPushCurrent(subscriberOf(person)).catch(() => {}); // the next unlock tries again
-    const hasNews = report.letters > 0 || JSON.stringify(report) !== state.report;
+    // The end of a trouble is news too, since a page may still show the error that it caused.
+    const hasNews = report.letters > 0 || JSON.stringify(report) !== state.report || troubles.length < person.troubles.length;
     state.report = JSON.stringify(report);
     person.troubles = troubles;
     if (hasNews && person === family.shown) hear({ news: 0 });

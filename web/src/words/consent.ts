@@ -90,6 +90,7 @@ export const { say, tell, table } = wordsOf({
   ],
   as_asked: ["{duration}, as asked", "{duration}（按医生请求）"],
   shared: ["You shared {n} {n|record|records} until {time}.", "您已共享 {n} 份病历，有效期至 {time}。"],
+  shared_until: ["Shared until {time}.", "有效期至 {time}。"],
   keeps_copies: [
     "{doctor} can still read the copies, until your consent ends or you take it back.",
     "在授权到期或被您收回之前，{doctor}仍可查看已调取的副本。",

@@ -49,6 +49,7 @@ export const { say, tell, table } = wordsOf({
   loading_first: ["Loading your records", "正在加载您的病历"],
   loading_records: ["Loading your records: {n} of {all}", "正在加载您的病历：{n} / {all}"],
   not_loaded: ["Your records at {hospitals} are not on this device yet", "您在{hospitals}的病历尚未加载到本设备"],
+  updating: ["Checking for new records", "正在检查新病历"],
   outdated_why: [
     "Until the app has updated, newer records may be missing, including changes to allergies and medicines.",
     "更新完成前，可能缺少较新的病历，包括过敏和用药的变动。",
@@ -97,7 +98,7 @@ export const { say, tell, table } = wordsOf({
   reason_unknown: ["not known", "未知"],
 
   // What is wrong with an access.
-  not_answered: ["No hospital has yet reported answering one of the doctor's requests.", "该医生有一项请求，目前还没有医院报告已作回应。"],
+  not_answered: ["No hospital has reported answering one of the doctor's requests. It may have been refused.", "该医生有一项请求，没有医院报告已作回应，可能已被拒绝。"],
   not_on_sup: [
     "{hospital} gave records out, and the doctor's request was never registered, as it must be. Ask it why.",
     "{hospital}提供了病历，但医生的请求并未按规定登记。请向该医院询问原因。",
