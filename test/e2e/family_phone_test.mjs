@@ -73,6 +73,12 @@ async function oneCodeAndOneConfirmation({ wrong, keep }) {
     await tab.sees(`This covers: ${parent} and ${child}`);
     await tab.sees(`Not protected yet: ${adult}`);
     await look(tab, 'confirm');
+    await tab.page.locator('header button[lang]').dispatchEvent('click');
+    await tab.page
+      .locator('.steps li', { hasText: /\p{Script=Han}/u })
+      .first()
+      .waitFor();
+    await tab.page.locator('header button[lang]').dispatchEvent('click');
     await tab.press('Sign them out now');
   });
   await tab.firstCall('shut-outs');
@@ -92,6 +98,9 @@ async function oneCodeAndOneConfirmation({ wrong, keep }) {
   await tab.press('Continue');
   tab.code = await tab.writeCodeDown();
   await look(tab, 'home');
+  await tab.to('Emergency');
+  await tab.page.locator('.app-news .notice').first().waitFor({ state: 'detached' });
+  await tab.to('Home');
   await tab.press(`Switch to ${child}`);
   await tab.finishSetup(); // without a second recovery sheet
   await seesRecords(tab, 'School check');

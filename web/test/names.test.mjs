@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { load } from "./load.mjs";
 
-const { doctorName, hospitalName, setDirectory, setLanguage, useColleagues } = await load("../test/names.ts");
+const { doctorName, hospitalName, setDirectory, setLanguage, useColleagues, withDoctorName } = await load("../test/names.ts");
 
 const doctor = (id, at, en, licensed_until = Infinity) => ({
   doctor: `doctor:${id}`,
@@ -24,6 +24,10 @@ setDirectory({
     { ...doctor("kim#1", "h1", "", 0), profession: "nurse" },
     doctor("a#1", "central", "Al"),
   ],
+});
+
+test("a record that was signed with an account shows the doctor's name", () => {
+  assert.deepEqual(["dr-lee.h1", "a", "life-threatening"].map(withDoctorName), ["Grace", "a", "life-threatening"]);
 });
 
 test("a name is in the page's language, or in the other one, or made of the identity", () => {

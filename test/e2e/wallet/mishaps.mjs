@@ -26,6 +26,9 @@ export async function offline(net, { tab: she, card, figures }) {
     figures['a grant without a network, ms'] = (await she.lastCall('grant')).ms;
     await openRecord(she, 'First check-up');
     await she.sees('All is well.');
+    await she.press('中文');
+    await she.page.getByRole('navigation').getByText('首页').waitFor();
+    await she.press('English');
   });
   await until('the grant follows', async () => (await net.grantsFor('on the train')).length === 1);
 }

@@ -1,6 +1,7 @@
 // The parts of a line that a chart and a record's view have in common.
 import { formatDay } from "../format.ts";
 import { localDay, withLocalTimes, withPlainDates } from "../local_time.ts";
+import { withDoctorName } from "../names.ts";
 import { Facts, Icon } from "../parts/index.ts";
 import { say, tell } from "../words/records.ts";
 import type { EarlierEntry, Line } from "./chart.ts";
@@ -96,7 +97,7 @@ export function LineDetails({ of: line }: { of: Line }) {
       ))}
       <Warnings of={line.warnings} />
       <ReportText of={line} />
-      <Facts of={line.facts.map(([label, value]) => [label, withPlainDates(value)] as const)} />
+      <Facts of={line.facts.map(([label, value]) => [label, withPlainDates(withDoctorName(value))] as const)} />
       {line.notes.map((note) => (
         <p class="written" dir="auto">
           {note}

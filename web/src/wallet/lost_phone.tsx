@@ -8,6 +8,7 @@ import { useOutageBox } from "../parts/outage.ts";
 import { useExplain } from "../problems.ts";
 import { addressOf } from "../route.ts";
 import { say } from "../words/keys.ts";
+import { language } from "../words/language.ts";
 import { say as sayWallet } from "../words/wallet.ts";
 import { family, nameOf, type Person, redraw, removeOpenPerson } from "./family.ts";
 import { openEntries, readLists, restoreFamily, shutOutTogether } from "./family_codes.ts";
@@ -84,7 +85,7 @@ function Confirmation({ person }: Input) {
   const [endings, setEndings] = useState<Map<Person, string[]>>();
   const [ticked, setTicked] = useState<Person[]>([]);
   const [error, setError] = useState("");
-  useEffect(() => void endingsOfAll().then(setEndings, (reason: Error) => setError(reason.message)), [openEntries().length]);
+  useEffect(() => void endingsOfAll().then(setEndings, (reason: Error) => setError(reason.message)), [openEntries().length, language()]);
   if (!endings) return error ? <Troubles of={{ error }} /> : <Loading />;
   const people = [...new Set([person, ...ticked].flatMap(inseparableFrom))];
   const isSafe = (one: Person) => person.standing.is_question_due && one.standing.shut_out;
@@ -170,9 +171,9 @@ function ProgressPage({ person }: Input) {
 const dismissForAll = () => Promise.all(openEntries().map(({ person }) => updateStanding(person, "shut-out-seen")));
 
 // Stays until every hospital has confirmed, and the patient has read what is left to do.
-export function ShutOutNotice({ person }: Input) {
+export function ShutOutNotice({ person, hasChores }: Input & { hasChores: boolean }) {
   const { shut_out: shutOut } = person.standing;
-  if (!shutOut) return null;
+  if (!shutOut || !hasChores) return isUnderWay(person) ? <HeldUp person={person} /> : null;
   const isDone = shutOut.stage === "done";
   const lacksCard = shutOut.had_card && !person.status?.has_biometrics;
   return (

@@ -10,10 +10,10 @@ interface Lasting {
 declare const self: { addEventListener(name: string, hear: (event: Lasting) => void): void; skipWaiting(): void };
 declare const FILES: string[], VERSION: string; // build.mjs gives them
 
-const language = navigator.language.startsWith("zh") ? "zh" : "en";
-const words = WALLET_TEXTS[language];
+// Both languages: the patient may have chosen another than the browser's, or choose it while offline.
+const words = [...WALLET_TEXTS.en, ...WALLET_TEXTS.zh];
 
-// What is loaded when it is needed, such as the other language, is kept from then on. Its name has a hash.
+// What is loaded when it is needed, such as the QR decoder, is kept from then on. Its name has a hash.
 async function load(request: Request): Promise<Response> {
   // A gateway that hangs must not keep the app from opening. Only the headers have this limit.
   const waiting = new AbortController();

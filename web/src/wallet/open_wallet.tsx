@@ -7,7 +7,7 @@ import type { AccountExtras } from "../patient/account.tsx";
 import * as later from "../patient/later_pages.tsx";
 import { NotificationSettings } from "../patient/notifications.tsx";
 import { useReport } from "../patient/operations.ts";
-import { PatientPages } from "../patient/pages.tsx";
+import { PatientPages, useTab } from "../patient/pages.tsx";
 import { say as sayKeys } from "../words/keys.ts";
 import { say } from "../words/wallet.ts";
 import { isInstalled } from "./browser.ts";
@@ -104,6 +104,7 @@ interface Input {
 export function OpenWallet({ person, frame, newer }: Input) {
   const adding = useCodesForOthers();
   useEarlySummary(person);
+  const hasChores = useTab() === "home"; // The other tabs need their first screen, and show only what cannot wait.
   const [isRemoving, setRemoving] = useState(false);
   const remove = async () => ((await isCodeCarried(person)) ? setRemoving(true) : removeOpenPerson());
   if (isRemoving) return frame(<CodeBeforeRemoval person={person} onCancel={() => setRemoving(false)} />);
@@ -120,8 +121,8 @@ export function OpenWallet({ person, frame, newer }: Input) {
   if (deskCode) return frame(<CodeForWhom key={deskCode} code={deskCode} />);
   const news = (
     <div class="app-news no-print">
-      <FamilyNews />
-      <ShutOutNotice person={person} />
+      <FamilyNews hasChores={hasChores} />
+      <ShutOutNotice person={person} hasChores={hasChores} />
       <WorkNews of={adding} />
       <ConnectionNews person={person} />
       {newer && <UpdateNotice newer={newer} />}

@@ -9,10 +9,11 @@ import { addPerson, family, knownName, lock, nameOf, type Person, show, shownPer
 export const switchTo = (person: Person) => finishWork().then(() => show(person));
 export const switchToNew = () => finishWork().then(addPerson);
 
-function newsOf({ waiting, state, standing, steps, fault }: Person): string {
+function newsOf({ waiting, state, standing, steps, fault }: Person, hasChores = true): string {
   if (waiting?.emergencies) return say("emergency_waits");
   if (waiting?.requests) return say("requests_wait", { n: waiting.requests });
   if (waiting?.answers) return say("answer_waits");
+  if (!hasChores) return "";
   if (standing.invitation || standing.is_code_due || standing.is_question_due || steps.includes("card")) return say("setup_waits");
   return fault || (state === "locked" && standing.has_keys) ? say("not_open") : "";
 }
@@ -56,9 +57,9 @@ export function Switcher() {
   );
 }
 
-export function FamilyNews() {
+export function FamilyNews({ hasChores }: { hasChores: boolean }) {
   return family.people
-    .filter((person) => person !== family.shown && newsOf(person))
+    .filter((person) => person !== family.shown && newsOf(person, hasChores))
     .map((person) => (
       <Notice
         key={person.worker.folder}
