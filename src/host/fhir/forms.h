@@ -1,5 +1,5 @@
-// Makes FHIR R4 records of what a doctor types (docs/reference/chart.md, "Notes and forms"). The same input gives the same bytes,
-// so a repeated call writes nothing twice. No code is guessed from a name.
+// Makes FHIR R4 records of what a doctor types, and reads them back for a correction (docs/reference/chart.md, "Notes and forms").
+// The same input gives the same bytes, so a repeated call writes nothing twice. No code is guessed from a name.
 #pragma once
 
 #include "core/base/bytes.h"
@@ -21,7 +21,22 @@ struct AllergyForm {
   bool is_suspected = false;
 };
 
-// Each returns the JSON of one resource. A reason may be empty, and an order for 0 days has no end.
+// What a doctor has typed into a record, with this release or an earlier one.
+struct TypedRecord {
+  enum class Form : std::uint8_t { note, allergy, prescribe, stop, resolve };
+
+  Form form = Form::note;
+  std::string time;
+  // By the options of the form's command. A flag is "yes", and an empty field is left out.
+  std::map<std::string, std::string> fields;
+  std::string resource;
+
+  [[nodiscard]] std::string field(const std::string& name) const { return fields.contains(name) ? fields.at(name) : std::string(); }
+};
+// REQUIRES: a form has made the resource.
+[[nodiscard]] TypedRecord read_typed(std::string resource);
+
+// Each returns the JSON of one resource. A title or a reason may be empty, and an order for 0 days has no end.
 [[nodiscard]] std::string note_resource(const FormContext& context, const std::string& title, const std::string& text);
 [[nodiscard]] std::string allergy_resource(const FormContext& context, const AllergyForm& form);
 [[nodiscard]] std::string order_resource(const FormContext& context, const std::string& medicine, const std::string& dosage,
@@ -29,6 +44,8 @@ struct AllergyForm {
 // Ends a line. REQUIRES: it is_endable(), or is_rejectable() for the wrong patient, and an allergy has a reason.
 [[nodiscard]] std::string ending_resource(const FormContext& context, const clinical::Chart& chart, const clinical::Line& line,
                                           const std::string& reason, clinical::Ending ending = clinical::Ending::over);
+// Returns such an ending with another reason. It ends the same entries.
+[[nodiscard]] std::string corrected_ending(const FormContext& context, const TypedRecord& ending, const std::string& reason);
 // Adds the security label "restricted" to one of those resources.
 [[nodiscard]] std::string labelled_as_sensitive(const std::string& resource);
 

@@ -1,6 +1,7 @@
 #include "host/fhir/forms.h"
 
 #include "core/clinical/merge/stops.h"
+#include "core/clinical/merge/versions.h"
 #include "core/clinical/read/form_record.h"
 #include "core/clinical/select/proposal.h"
 #include "host/fhir/bundle.h"
@@ -93,6 +94,68 @@ TEST(forms, a_stop_follows_its_entry_through_corrections) {
   const Written first = warfarin_order("h1", "w", "2025-02-03");
   EXPECT_THAT(after_correction(first, medicine("Request", "Warfarin sodium 3 mg", "'id':'w'")), IsEmpty());
   EXPECT_THAT(after_correction(first, medicine("Request", "Apixaban", "'id':'w'")), ElementsAre("Apixaban"));
+}
+
+TEST(forms, a_stop_follows_a_typed_order_whose_strength_is_corrected) {
+  const auto order = [](const std::string& name) { return signed_form(fhir::order_resource(form_at("09:00"), name, "daily", "", 0)); };
+  EXPECT_THAT(after_correction(order("Bisoprolol 25 mg"), order("Bisoprolol 2.5 mg")), IsEmpty());
+  EXPECT_THAT(after_correction(order("Bisoprolol 25 mg"), order("Ramipril 5 mg")), ElementsAre(HasSubstr("Ramipril")));
+}
+
+TEST(forms, a_corrected_stop_leaves_an_order_that_was_renewed_after_the_first_version) {
+  const Written first = warfarin_order("h1", "w", "2025-02-03");
+  ChartInput made = chart_input({first, warfarin_order("h1", "w", "2026-12-27"), ending_of({first}, Section::medicines)});
+  made.sources[0].id = chart_with_ids({first}).sources[0].id;
+  made.sources[2].written = seconds_of("2026-12-29").value();
+  made.sources[2].earlier_ids = {"the first stop"};
+  made.now = made.sources[2].written;
+  EXPECT_EQ(chart_of(made).lines(Section::medicines).size(), 1U);
+}
+
+using TypedFields = std::map<std::string, std::string>;
+
+TEST(forms, a_record_gives_back_what_was_typed) {
+  using enum fhir::TypedRecord::Form;
+  const auto expect = [](const std::string& resource, fhir::TypedRecord::Form form, const TypedFields& fields) {
+    const fhir::TypedRecord typed = fhir::read_typed(resource);
+    EXPECT_EQ(std::tuple(typed.form, typed.time, typed.fields), std::tuple(form, form_at("09:00").time, fields));
+  };
+  const fhir::FormContext context = form_at("09:00");
+  expect(fhir::note_resource(context, "Ward round", "One.\n\t二。"), note, {{"title", "Ward round"}, {"text", "One.\n\t二。"}});
+  expect(fhir::labelled_as_sensitive(fhir::note_resource(context, "", "Seen.")), note, {{"text", "Seen."}, {"sensitive", "yes"}});
+  expect(fhir::allergy_resource(context, {"Latex", "shock", "high", true}), fhir::TypedRecord::Form::allergy,
+         {{"substance", "Latex"}, {"reaction", "shock"}, {"criticality", "high"}, {"suspected", "yes"}});
+  expect(fhir::order_resource(context, "Amoxicillin", "500 mg", "otitis", 5), prescribe,
+         {{"medicine", "Amoxicillin"}, {"dosage", "500 mg"}, {"reason", "otitis"}, {"days", "5"}});
+}
+
+TEST(forms, a_corrected_ending_ends_the_same_entry_for_the_new_reason) {
+  const std::vector<std::pair<Written, Section>> all{
+      {warfarin_order("h1", "a", "2024-01-01"), Section::medicines},
+      {allergy("'code':{'text':'Latex'}"), Section::allergies},
+      {condition("'code':{'text':'Gout'}"), Section::problems},
+      {Written(R"({"resourceType":"Flag","status":"active","code":{"text":"MRSA"}})"), Section::alerts}};
+  for (const auto& [record, section] : all) {
+    const fhir::TypedRecord typed = fhir::read_typed(form_resource(ending_of({record}, section).json));
+    EXPECT_EQ(typed.form, section == Section::medicines ? fhir::TypedRecord::Form::stop : fhir::TypedRecord::Form::resolve);
+    EXPECT_EQ(typed.time, form_at("10:00").time);
+    EXPECT_EQ(typed.field("reason"), "a bleed");
+    const std::string corrected = fhir::corrected_ending(form_at("10:00"), typed, "a cough");
+    EXPECT_EQ(fhir::read_typed(corrected).field("reason"), "a cough");
+    EXPECT_THAT(chart_with_ids({record, signed_form(corrected)}).lines(section), IsEmpty());
+  }
+}
+
+TEST(forms, a_file_has_to_keep_the_allergies_medicines_and_stops_that_it_replaces) {
+  const auto dropped = [](const std::string& record, const std::string& correction) {
+    return dropped_entries(record_entries(record, Language::english, 0).entries, record_entries(correction, Language::english, 0).entries);
+  };
+  const std::string latex = allergy("'code':{'text':'Latex'}"), gout = condition("'code':{'text':'Gout'}");
+  const std::string order = medicine("Request", "Bisoprolol 25 mg", "'status':'active'"), all = bundle({latex, gout, order});
+  EXPECT_THAT(dropped(all, "Allergy: latex."), ElementsAre("Latex", "Bisoprolol 25 mg"));
+  EXPECT_THAT(dropped(all, bundle({gout, order})), ElementsAre("Latex"));
+  EXPECT_THAT(dropped(all, bundle({medicine("Request", "Bisoprolol 2.5 mg", "'status':'active'"), latex})), IsEmpty());
+  EXPECT_THAT(dropped(ending_of({order}, Section::medicines).json, order), ElementsAre("Bisoprolol 25 mg"));
 }
 
 TEST(forms, a_stop_leaves_the_same_medicine_by_another_route) {

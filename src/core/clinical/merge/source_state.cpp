@@ -48,7 +48,7 @@ constexpr auto reason_rules = [] {
       {restored, Do::ask_hospital, "{0} was restored from a backup. Records, corrections and withdrawals {2} may be missing."_t},
       {reader_restored, Do::retry, "Your data was restored on {1}. Records that you wrote between the backup and then may be missing."_t},
       {not_in_wallet, Do::ask_hospital, "Your emergency index names records that are missing here ({2})."_t},
-      {correction_missing, Do::ask_consent, "{0} has corrected a record, and the correction is missing here ({2})."_t},
+      {correction_missing, Do::ask_hospital, "{0} has corrected a record, and the correction is missing here ({2})."_t},
       {not_given, Do::ask_hospital, "{0} has not given some records ({2}), which may have medicines or alerts."_t},
       {unreadable, Do::open_records, "Some records could not be read ({2})."_t},
       {unavailable, Do::retry, "Some records were not available ({2})."_t},

@@ -6,6 +6,7 @@
 
 #include "core/clinical/merge/allergens.h"
 #include "core/clinical/merge/versions.h"
+#include "core/clinical/read/form_record.h"
 #include "core/clinical/text/names.h"
 
 namespace caduceus::clinical {
@@ -97,7 +98,11 @@ class Stops {
 
   [[nodiscard]] const Entry& at(std::size_t i) const { return chart_.entries[i]; }
   [[nodiscard]] bool may_be_news(std::size_t i) const { return at(i).kind == Kind::allergy || at(i).has_recurred; }
-  [[nodiscard]] Seconds time_of_stop(std::size_t i) const { return std::max(chart_.time_of(at(i)), chart_.sources[at(i).source].written); }
+  // Correcting a stop does not make it later.
+  [[nodiscard]] Seconds time_of_stop(std::size_t i) const {
+    const Source& source = chart_.sources[at(i).source];
+    return std::max(chart_.time_of(at(i)), source.earlier_ids.empty() ? source.written : 0);
+  }
   [[nodiscard]] std::optional<std::size_t> stop_named(const std::string& name) const {
     const auto found = name.empty() ? by_name_.end() : by_name_.find(name);
     return found == by_name_.end() ? std::nullopt : std::optional(found->second);
@@ -131,6 +136,8 @@ class Stops {
     // A stop without identities names every wording of a code, and is itself worded like only one of them.
     for (const std::string& record : may_be_news(i) ? Texts() : earlier) {
       const auto stop = stop_named(record + "/" + std::to_string(at(i).position));
+      // A form has one entry, so its correction is the same entry even in other words, as when 25 mg becomes 2.5 mg.
+      if (stop && !at(i).is_derived && is_form_address(at(i).lineage.address)) follow(i, *stop);
       if (!stop || !at(*stop).lineage.ends_identities.empty()) continue;
       if (at(i).name == at(*stop).name || (shares_code(at(i), at(*stop)) && is_worded_alike(at(i), at(*stop)))) follow(i, *stop);
     }

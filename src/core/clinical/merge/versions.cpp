@@ -518,6 +518,21 @@ bool is_worded_alike(const Entry& one, const Entry& other) {
          lower_case(other.name).find(stem_of(one.name)) != std::string::npos;
 }
 
+Texts dropped_entries(std::span<const Entry> record, std::span<const Entry> correction) {
+  Texts names;
+  for (const Entry& one : record) {
+    const bool is_vital = one.kind == Kind::allergy || one.kind == Kind::medicine || !one.lineage.ends.empty();
+    const auto restates = [&](const Entry& later) {
+      const auto is_shared = [&](const Code& code) { return is_specific(code) && std::ranges::count(later.codes, code) > 0; };
+      return later.kind == one.kind && !later.is_denial && later.lineage.ends == one.lineage.ends &&
+             (std::ranges::any_of(one.codes, is_shared) || is_worded_alike(one, later));
+    };
+    if (is_vital && !one.is_denial && one.status != Status::in_error && std::ranges::none_of(correction, restates))
+      names.push_back(one.name);
+  }
+  return names;
+}
+
 Texts merge_keys(const Chart& chart, const Entry& entry) {
   Texts keys;
   for (const Code& code : entry.codes) {

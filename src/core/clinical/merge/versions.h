@@ -24,6 +24,9 @@ struct Reconciled {
 // Says whether the wordings of two entries begin with the same substance or illness, as "Warfarin 5 mg" and "warfarin sodium" do.
 [[nodiscard]] bool is_worded_alike(const Entry& one, const Entry& other);
 
+// Returns the names of the allergies, medicines and stops of a record that its correction no longer has, in any status.
+[[nodiscard]] Texts dropped_entries(std::span<const Entry> record, std::span<const Entry> correction);
+
 // Returns what entries are merged by: their specific codes, or else their wording. A code without a system counts
 // within its hospital only.
 [[nodiscard]] Texts merge_keys(const Chart& chart, const Entry& entry);
