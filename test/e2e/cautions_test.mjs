@@ -70,6 +70,9 @@ async function byFhirId() {
       const answer = await agent.must(201, resource.resourceType, { token, method: 'POST', body: resource });
       return async () => (await get(answer.headers.get('location'))).body;
     };
+    const [stop] = await search(`MedicationStatement?patient=${patient}&status=stopped`);
+    await post({ ...stop, meta: undefined, statusReason: [{ text: 'bleeding and falls' }] });
+    assert.deepEqual(cautionsOn((await get(`MedicationRequest/${order.id}`)).body), ['may-not-be-current'], "a stop's update still stops");
     const renewal = await post({ ...stopped, id: undefined, identifier: undefined, medicationCodeableConcept: { text: 'Apixaban' } });
     assert.deepEqual(cautionsOn(await renewal()), [], 'a copy takes no caution over');
     const update = await post({ ...allergy, patient: { reference: `Patient/${patient}` }, criticality: 'low' });

@@ -211,6 +211,39 @@ async function shortForms(person) {
   assert.deepEqual((await net.of(doctor, 'doctor', 'draft', 'list')).drafts, []);
 }
 
+async function correctInTheForm(person) {
+  const form = person.page.locator('.form-panel');
+  const open = async (title) => {
+    await person.follow('Timeline');
+    await person.page.locator('.timeline a', { hasText: title }).first().click();
+  };
+  await open('Latex');
+  await person.press('Correct');
+  assert.equal(await form.getByLabel('Reaction').inputValue(), 'anaphylaxis');
+  await look(person, 'correct-allergy', false);
+  await form.getByLabel('Reaction').fill('anaphylaxis and wheeze');
+  await person.press('Sign');
+  await person.page.locator('.record-status.corrected').waitFor();
+  await person.follow('Summary');
+  await rowOf(person, 'allergies', 'Latex: anaphylaxis and wheeze').waitFor();
+
+  await agent('note', '--title', 'Private talk', '--text', 'Low mood.', '--sensitive');
+  await person.page.reload();
+  await open('Private talk');
+  await person.page.locator('.pane .label', { hasText: 'Sensitive' }).waitFor();
+  await person.press('Correct');
+  await person.sees('The correction is sensitive');
+  await form.locator('textarea').fill('Good mood.');
+  await person.press('Sign');
+  await person.page.locator('.record-status.corrected a').click();
+  await person.page.locator('.pane .label', { hasText: 'Sensitive' }).waitFor();
+  await person.press('Withdraw');
+  await person.fill('What is wrong with it?', 'Wrong patient');
+  await person.confirm('Withdraw');
+  await person.sees('Reason: Wrong patient');
+  await look(person, 'withdrawn', false);
+}
+
 async function printChart(person) {
   const { page } = person;
   await person.follow('Full chart');
@@ -274,7 +307,16 @@ await runAndReset(net, async () => {
       viewport: { width: 1366, height: 850 },
       timezoneId: 'Asia/Shanghai',
     });
-    for (const step of [fromYesToChart, tenYearsOfOneTest, signNote, searchTimeline, shortForms, focusStaysWithItsMedicine, printChart])
+    for (const step of [
+      fromYesToChart,
+      tenYearsOfOneTest,
+      signNote,
+      searchTimeline,
+      shortForms,
+      focusStaysWithItsMedicine,
+      correctInTheForm,
+      printChart,
+    ])
       await step(person);
     await inChineseOnAPhone(browser);
     await afterRevocation(person);

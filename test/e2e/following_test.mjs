@@ -175,13 +175,77 @@ async function anAllergyIsGuarded() {
 async function aCorrectionIsHeldBack() {
   const [{ place }] = (await doctor(ward, 'prescribe', '--medicine', 'Levothyroxine', '--dosage', '500 mcg')).records;
   assert(namesOf((await chart(family)).medicines).includes('Levothyroxine'));
-  const labelled = { ...order('Levothyroxine'), encounter: undefined, meta: { security: [{ code: 'R' }] } };
-  const entry = [person, labelled].map((resource) => ({ resource }));
-  writeFileSync(net.path('fix.json'), JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry }));
-  await doctor(ward, 'correct', '--record', place, net.path('fix.json'));
+  const right = ['--medicine', 'Levothyroxine', '--dosage', '50 mcg', '--sensitive'];
+  const [fix] = (await doctor(ward, 'prescribe', '--corrects', place, ...right)).records;
   const seen = await chart(family);
   assert.match(seen.sources.alert.text, /the correction is missing here \(Levothyroxine/);
-  assert.doesNotMatch(JSON.stringify(seen), /500 mcg/);
+  assert.equal(seen.sources.alert.action, 'ask_hospital');
+  assert.doesNotMatch(JSON.stringify(seen), /500? mcg/);
+  await doctor(ward, 'withdraw', '--record', fix.place, '--reason', 'taken to lose weight');
+  assert.match(JSON.stringify(await doctor(ward, 'timeline')), /Reason: taken to lose weight/);
+  assert.doesNotMatch(JSON.stringify(await doctor(family, 'timeline')), /lose weight/, 'the withdrawal of what was held back');
+}
+
+const sign = async (...args) => (await doctor(ward, ...args)).records[0].place;
+
+function fileWith(name, text) {
+  writeFileSync(net.path(name), text);
+  return net.path(name);
+}
+
+async function typedRecordsAreCorrected() {
+  const latex = await sign('allergy', '--substance', 'Latex', '--criticality', 'high');
+  const dose = await sign('prescribe', '--medicine', 'Bisoprolol 25 mg', '--dosage', 'daily');
+  await sign('prescribe', '--medicine', 'Amiloride', '--dosage', 'daily');
+  const stop = await sign('stop', '--entry', 'amiloride', '--reason', 'hyperkalaemia');
+  const note = await sign('note', '--title', 'Ward round', '--text', 'Left knee.', '--time', '2025-03-01T09:00:00Z');
+  await chart(family);
+  const text = fileWith('fix.txt', 'Allergy: latex.');
+  for (const place of [latex, dose, stop, note])
+    await assert.rejects(doctor(ward, 'correct', '--record', place, text), /a file cannot replace a record that was typed/);
+  await assert.rejects(sign('note', '--corrects', latex, '--text', 'Latex'), /not written with this form/);
+
+  const shock = await sign('allergy', '--corrects', latex, '--substance', 'Latex', '--reaction', 'shock');
+  await sign('prescribe', '--corrects', dose, '--medicine', 'Bisoprolol 2.5 mg', '--dosage', 'daily');
+  await sign('stop', '--corrects', stop, '--reason', 'hyperkalaemia and cough');
+  const knee = await sign('note', '--corrects', note, '--text', 'Right knee.');
+  const seen = await chart(family);
+  assert.equal(seen.allergies.find((one) => one.name === 'Latex').headline, 'Latex: shock');
+  assert.deepEqual(
+    namesOf(seen.medicines).filter((name) => /Bisoprolol|Amiloride/.test(name)),
+    ['Bisoprolol 2.5 mg'],
+  );
+  assert.match(JSON.stringify(seen.stopped_medicines), /hyperkalaemia and cough/);
+  assert.doesNotMatch(seen.gaps.join(), /correction/);
+  const letters = (await chart(ward)).documents.filter((one) => one.name === 'Ward round');
+  assert.deepEqual(
+    letters.map((one) => [one.record, one.date]),
+    [[`h4:${knee}`, '2025-03-01']],
+  );
+
+  await doctor(ward, 'withdraw', '--record', shock, '--reason', 'Wrong patient: sorry');
+  for (const who of [family, ward]) {
+    const { records } = await doctor(who, 'timeline');
+    for (const record of [`h4:${latex}`, `h4:${shock}`]) {
+      assert.match(records.find((one) => one.record === record).status_text, /Reason: Wrong patient: sorry$/);
+      assert.match((await doctor(who, 'show', '--record', record)).status_text, /Reason: Wrong patient: sorry$/);
+    }
+  }
+}
+
+async function filesAreCorrected() {
+  const bundle = (name, resource) => {
+    const entry = [person, { ...resource, encounter: undefined }].map((one) => ({ resource: one }));
+    return fileWith(name, JSON.stringify({ resourceType: 'Bundle', type: 'collection', entry }));
+  };
+  const digoxin = await sign('write', bundle('order.json', order('Digoxin')));
+  const letter = fileWith('letter.txt', 'The sample was haemolysed.');
+  await assert.rejects(doctor(ward, 'correct', '--record', digoxin, letter), /off the chart: Digoxin/);
+  const result = await sign('write', bundle('result.json', { ...potassium('1', 'final', 7.2), id: 'later', effectiveDateTime: undefined }));
+  assert.match(JSON.stringify(await chart(family)), /7\.2 mmol/);
+  const record = `h4:${await sign('correct', '--record', result, letter)}`;
+  assert.doesNotMatch((await chart(family)).gaps.join(), /correction/);
+  assert.equal((await doctor(family, 'timeline')).records.find((one) => one.record === record).content, 'document');
 }
 
 await runAndReset(net, async () => {
@@ -190,5 +254,7 @@ await runAndReset(net, async () => {
   await theNightShiftReads();
   await thePatientDecides(grant);
   await anAllergyIsGuarded();
+  await typedRecordsAreCorrected();
+  await filesAreCorrected();
   await aCorrectionIsHeldBack();
 });

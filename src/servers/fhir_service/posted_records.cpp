@@ -106,16 +106,37 @@ FhirResult<PostedSources> write_posted(DoctorSession& session, const DataFile& f
   return done;
 }
 
+// Returns the tags of a posted resource. An update names the stored version, and a stop's update ends what the stop has ended.
+FhirJson tags_to_sign(const FhirJson& posted, const ServedResource* earlier) {
+  const auto has_system = [](const FhirJson& tag, std::string_view system) {
+    return tag.is_object() && tag.value("system", FhirJson()) == std::string(system);
+  };
+  FhirJson tags = FhirJson::array();
+  for (const FhirJson& tag : posted) {
+    if (!has_system(tag, clinical::update_tag) && !has_system(tag, caution_tag)) tags.push_back(tag);
+  }
+  if (earlier == nullptr) return tags;
+  const std::string text = earlier->text();
+  for (const FhirJson& tag : parse_json<FhirJson>(fhir::member_json(fhir::member_json(text, "meta"), "tag"))) {
+    const bool ends = has_system(tag, clinical::ending_tag) || has_system(tag, clinical::identity_tag);
+    if (ends && std::find(posted.begin(), posted.end(), tag) == posted.end()) tags.push_back(tag);
+  }
+  tags.push_back(coding_of(clinical::update_tag, earlier->stored_as));
+  return tags;
+}
+
 // A program that reads a resource here and posts it back changed knows it only by the id under which it is served, which
 // no other reader has. So the update is given a tag that names the stored version. The cautions that it was served with are
 // not signed, also if it is posted as a new resource.
 void add_update_tags(FhirChart& chart, const Identity& whose, const std::vector<BundleEntry>& entries, std::vector<PlannedEntry>& plan) {
   const std::string patient = patient_id(whose);
-  std::map<std::string, std::string> stored;
+  std::map<std::string, ServedResource> stored;
   if (std::ranges::any_of(entries, [&](const BundleEntry& one) { return one.id.starts_with(id_prefix(patient)); })) {
     chart.look_at(std::set{whose});
-    for (ServedResource& one : chart.resources(patient, FhirChart::Versions::all))
-      stored.emplace(one.type + "/" + one.id, std::move(one.stored_as));
+    for (ServedResource& one : chart.resources(patient, FhirChart::Versions::all)) {
+      std::string address = one.address();
+      stored.emplace(std::move(address), std::move(one));
+    }
   }
   for (const BundleEntry& entry : entries) {
     std::string& text = plan[entry.position].resource;
@@ -131,12 +152,7 @@ void add_update_tags(FhirChart& chart, const Identity& whose, const std::vector<
     // Version and time are this service's own, and would order nothing.
     meta.erase("versionId");
     meta.erase("lastUpdated");
-    FhirJson tags = FhirJson::array();
-    for (const FhirJson& tag : meta.value("tag", FhirJson::array())) {
-      const std::string system = tag.is_object() && tag.value("system", FhirJson()).is_string() ? tag["system"].get<std::string>() : "";
-      if (system != clinical::update_tag && system != caution_tag) tags.push_back(tag);
-    }
-    if (is_update) tags.push_back(coding_of(clinical::update_tag, earlier->second));
+    FhirJson tags = tags_to_sign(meta.value("tag", FhirJson::array()), is_update ? &earlier->second : nullptr);
     meta.erase("tag");
     if (!tags.empty()) meta["tag"] = std::move(tags);
     text = "{" + others.substr(1) + (meta.empty() ? "" : ",\"meta\":" + text_of(meta)) + "}";

@@ -82,13 +82,13 @@ export function HoldHints({ draft: { patient, form, fields }, born }: { draft: D
   }, [patient]);
   const hasConfidential = held.some((one) => one.confidential);
   const mayBeChild = hasConfidential || !born || Date.now() - Date.parse(born) < 18 * 365.25 * 86_400_000;
-  const isEnding = form === "stop" || form === "resolve"; // It inherits its entry's labels.
+  const inheritsLabels = form === "stop" || form === "resolve" || !!fields.corrects;
   const hints = [
     fields.sensitive && !born && !hasConfidential && say("if_child"),
     fields.sensitive && mayBeChild && say("inference"),
     fields.sensitive && mayBeChild && (form === "allergy" || form === "prescribe") && say("not_in_app"),
-    !fields.sensitive && !isEnding && hasConfidential && say("unlabelled"),
-    !fields.hold && !isEnding && held.some((one) => !one.confidential) && say("not_held"),
+    !fields.sensitive && !inheritsLabels && hasConfidential && say("unlabelled"),
+    !fields.hold && !inheritsLabels && held.some((one) => !one.confidential) && say("not_held"),
   ].filter(Boolean);
   return hints.length > 0 ? <Notice>{hints.join(" ")}</Notice> : null;
 }

@@ -102,7 +102,7 @@ export const { say, tell, table } = wordsOf({
   withdraw_title: ["Withdraw this record?", "撤回这份病历？"],
   withdraw_why: ["{title} stays in the timeline, marked as withdrawn, and no longer counts in the summary.", "{title} 会保留在时间线中并注明已撤回，不再纳入摘要。"],
   why_wrong: ["What is wrong with it?", "为什么无效？"],
-  why_wrong_hint: ["The patient and their other doctors read this.", "患者及其他医生会看到。"],
+  why_wrong_hint: ["The patient reads this, and so do the doctors who have the record.", "患者和已获得这份病历的医生都会看到。"],
 
   // Emergencies.
   earlier_cases: ["Emergencies that you opened earlier", "您此前发起的紧急访问"],

@@ -312,6 +312,10 @@ export const table: Record<string, Text> = {
     "{0} MB of signed records are still waiting to be sent: keep Caduceus running",
     "还有 {0} MB 已签名的病历等待发送：请保持 Caduceus 运行",
   ],
+  "a file cannot replace a record that was typed: repeat the command that wrote it, with --corrects {0}": [
+    "a file cannot replace a record that was typed: open the record in the timeline, and choose Correct",
+    "填写表单生成的病历不能用文件取代：请在时间线中打开该病历，选择“更正”",
+  ],
   "a correction must be a single record, but there are {0}: choose with --only": [
     "a correction must be a single record, but there are {0}: choose one",
     "更正只能是一份病历，现有 {0} 份：请选择其中一份",

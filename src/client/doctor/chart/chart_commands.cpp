@@ -128,7 +128,19 @@ Result<Reported<HeldChart>> show_chart(DoctorSession& session, const ChartOfInpu
   return report;
 }
 
-Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRecordInput& input) {
+// The form in which the doctor corrects a record that they have typed.
+struct FilledForm {
+  OneOf<"note", "allergy", "prescribe", "stop", "resolve"> form;
+  std::vector<std::array<std::string, 2>> fields;  // name and value
+  CADUCEUS_KEYS(FilledForm, form, fields);
+};
+struct DoctorRecordView {
+  Flattened<ViewedRecord> viewed;
+  Omittable<FilledForm> typed{};
+  CADUCEUS_KEYS(DoctorRecordView, viewed, typed);
+};
+
+Result<Reported<DoctorRecordView>> show_record(DoctorSession& session, const ShowRecordInput& input) {
   TRY(const Identity patient, input.patient.read_identity(session));
   std::vector<Message> troubles;
   if (!input.is_offline) refresh_to_show(session, patient, troubles);
@@ -142,7 +154,18 @@ Result<Reported<ViewedRecord>> show_record(DoctorSession& session, const ShowRec
   if (!bytes) return failure(found.front().file.string(), bytes.error());
   const clinical::Resources record(formats::current_reading(std::string(as_text(bytes->expose()))));
   if (!record.is_fhir()) return failure("{0} is not a FHIR record: open its file"_t, {found.front().name()});
-  auto report = record_report(record, source_of(found.front()), chart_of(session, patient)->chart);
+  const auto chart = chart_of(session, patient);
+  const auto viewed = record_report(record, source_of(found.front()), chart->chart);
+  Reported report(DoctorRecordView{viewed.output});
+  report.shown = viewed.shown;
+  if (const std::string reason = withdrawal_reason(found.front(), chart->records, session.language()); !reason.empty()) {
+    report.output.viewed.status_text += " " + reason;
+    report.say("! " + reason);
+  }
+  if (const auto typed = own_typed_record(found.front())) {
+    FilledForm& filled = report.output.typed.emplace(FilledForm{typed->form, {}});
+    for (const auto& [name, value] : typed->fields) filled.fields.push_back({name, value});
+  }
   report.troubles = troubles;
   return report;
 }

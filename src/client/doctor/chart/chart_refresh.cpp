@@ -283,11 +283,16 @@ class ChartRefresh {
     }
     std::vector<ReadableRecord> records = readable_records(session_, patient);
     if (!options_.is_background && unfinished.empty()) TRY_VOID(verify_overdue(records));
+    // The correction of a record that the doctor has is always wanted, even if it is a letter.
+    std::set<std::optional<TransactionHash>> corrections;
+    for (const ReadableRecord& one : records) {
+      if (one.corrected_by && !one.file.empty()) corrections.insert(one.corrected_by);
+    }
     for (ReadableRecord& one : std::exchange(records, {})) {
+      const bool is_wanted = one.is_fhir || with_documents || corrections.contains(one.htxm);
       Share& share = shares[one.hospital];
       if (!one.file.empty()) ++share.loaded;
-      if (one.is_fetchable(most) && !unfinished.contains(one.fetch_by->right) && (one.is_fhir || with_documents))
-        share.wanted.push_back(std::move(one));
+      if (one.is_fetchable(most) && !unfinished.contains(one.fetch_by->right) && is_wanted) share.wanted.push_back(std::move(one));
     }
     for (auto& [hospital, share] : shares) unfinished.merge(fetch_share(std::move(share)));
     roles::WriteSet step = session_.step();

@@ -16,8 +16,10 @@
 #include "client/doctor/records/case_lists.h"
 #include "client/operation/chart_report.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/read/form_record.h"
 #include "core/clinical/read/mentions.h"
 #include "core/clinical/text/rtf.h"
+#include "core/crypto/primitives/hash.h"
 #include "core/roles/doctor/records/chart_looks.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "host/formats/current_reading.h"
@@ -93,7 +95,9 @@ void say_withdrawals(const DoctorChart& chart, const roles::agent::ChartLook& lo
     for (const clinical::Entry& entry : read.entries) {
       if (entry.kind <= clinical::Kind::problem) names.push_back(entry.name);
     }
-    report.say("  " + format.labelled(shown_text(format.list(names), 256), status_text(format, one.status)));
+    const std::string status =
+        clinical::joined({status_text(format, one.status), withdrawal_reason(one, chart.records, chart.chart.language)}, " ");
+    report.say("  " + format.labelled(shown_text(format.list(names), 256), status));
   }
 }
 
@@ -154,6 +158,32 @@ clinical::Source source_of(const ReadableRecord& record, bool is_known_as_fhir) 
     source.content = clinical::Content::document;
   }
   return source;
+}
+
+std::optional<fhir::TypedRecord> own_typed_record(const ReadableRecord& record) {
+  const auto bytes = record.is_own ? read_unchanged(record) : reject(Reject::record_unknown);
+  if (!bytes) return std::nullopt;
+  std::string resource = clinical::form_resource(as_text(bytes->expose()));
+  if (clinical::form_record(resource, hash({as_bytes(resource)})) != as_text(bytes->expose())) return std::nullopt;
+  return fhir::read_typed(std::move(resource));
+}
+
+// A hospital lists a withdrawal only to those who may read it. A doctor's has the title "withdrawal of 1.2: REASON", in either language.
+std::string withdrawal_reason(const ReadableRecord& record, std::span<const ReadableRecord> all, Language language) {
+  const ReadableRecord* last = &record;
+  for (std::size_t left = all.size(); left > 0 && last->status == clinical::RecordStatus::withdrawn; --left) {
+    const auto next = std::ranges::find_if(all, [&](const ReadableRecord& one) {
+      return one.hospital == record.hospital && !one.source.earlier_ids.empty() && one.source.earlier_ids.front() == last->source.id;
+    });
+    if (next == all.end()) return {};
+    last = &*next;
+  }
+  if (last == &record || last->source.content != clinical::Content::notice || last->is_hidden) return {};
+  const std::string_view wide_colon = "：", colon = last->title.find(wide_colon) < last->title.find(": ") ? wide_colon : ": ";
+  const std::size_t at = last->title.find(colon);
+  if (at == std::string::npos || last->origin() != roles::RecordOrigin::doctor) return {};
+  const clinical::Formatter format(language);
+  return format.labelled(format.say("Reason"_t), one_line(last->title.substr(at + colon.size())));
 }
 
 void return_free_memory(std::size_t records) {

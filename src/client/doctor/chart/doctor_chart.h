@@ -7,6 +7,7 @@
 #include "client/operation/chart_report.h"
 #include "core/clinical/merge/chart.h"
 #include "core/roles/doctor/records/doctor_cases.h"
+#include "host/fhir/forms.h"
 
 namespace caduceus {
 
@@ -29,6 +30,12 @@ struct DoctorChart {
 };
 
 [[nodiscard]] clinical::Source source_of(const ReadableRecord& record, bool is_known_as_fhir = false);
+
+// Returns what the doctor has typed, if this is a record of theirs that a form has made.
+[[nodiscard]] std::optional<fhir::TypedRecord> own_typed_record(const ReadableRecord& record);
+
+// Returns "Reason: …" for a record that a doctor has withdrawn, if the withdrawal is among `all` that may be read, and else nothing.
+[[nodiscard]] std::string withdrawal_reason(const ReadableRecord& record, std::span<const ReadableRecord> all, Language language);
 
 // Each thread's allocator keeps what a page or a report has freed, which would add to a large chart's memory.
 void return_free_memory(std::size_t records);

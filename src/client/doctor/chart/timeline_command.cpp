@@ -33,8 +33,10 @@ struct TimelineRecord {
   std::vector<std::string> error_reports;  // the patient's open ones, as sentences
   std::string stay;  // the id of the one among the timeline's stays that it belongs to; otherwise empty
   Omittable<std::string> doctor_of{};  // the author's hospital, if that does not store the record
+  bool is_typed = false;  // The doctor has typed it into a form, and corrects it there.
+  bool is_sensitive = false;  // The doctor has signed that form as sensitive.
   CADUCEUS_KEYS(TimelineRecord, record, hospital, date, title, contents, excerpts, content, file, doctor, origin, written, is_own,
-                is_delivered, verified, status, status_text, corrected_by, error_reports, instant, stay, doctor_of);
+                is_delivered, verified, status, status_text, corrected_by, error_reports, instant, stay, doctor_of, is_typed, is_sensitive);
 };
 struct Timeline {
   std::vector<TimelineRecord> records;
@@ -123,6 +125,7 @@ void say_timeline(const Session& session, Reported<Timeline>& report) {
   for (const TimelineRecord& one : report.output.records) {
     rows.push_back({one.date, one.record, one_line(one.title)});
     if (const auto origin = author_in_words(session.language(), one.origin); !origin.empty()) rows.push_back({"", "", "! " + origin});
+    if (one.is_sensitive) rows.push_back({"", "", "  " + session.say("signed as sensitive"_t)});
     if (one.doctor && one.doctor_of) rows.push_back({"", "", "  " + session.say("{0} of {1}"_t, {*one.doctor, *one.doctor_of})});
     if (!one.status_text.empty() && !one.file.empty()) rows.push_back({"", "", "! " + one.status_text});
     for (const std::string& text : one.error_reports) rows.push_back({"", "", "! " + text});
@@ -151,6 +154,20 @@ void narrow_timeline(Timeline& timeline, const TimelineInput& input, const clini
   }
 }
 
+// Reads only the doctor's own records that the timeline shows, and that have no more entries than a form.
+void mark_typed(Timeline& timeline, const DoctorChart& chart, std::span<const std::span<const clinical::Entry>> entries) {
+  std::map<std::string, const ReadableRecord*> own;
+  for (std::size_t i = 0; i < chart.records.size(); ++i) {
+    if (chart.records[i].is_own && chart.chart.sources[i].content == clinical::Content::fhir && entries[i].size() <= 1)
+      own.emplace(chart.records[i].name(), &chart.records[i]);
+  }
+  for (TimelineRecord& row : timeline.records) {
+    const auto typed = own.contains(row.record) ? own_typed_record(*own.at(row.record)) : std::nullopt;
+    row.is_typed = typed.has_value();
+    row.is_sensitive = typed && typed->fields.contains("sensitive");
+  }
+}
+
 // Returns the id of the stay under which a record is folded. A search has no `visits`, and folds nothing.
 std::string stay_of_record(const clinical::Chart& chart, const clinical::Source& source, const std::vector<clinical::VisitRow>& visits) {
   const bool is_of_stay = source.visit && !visits.empty() && chart.entries[chart.visits[*source.visit].entry].is_admission;
@@ -176,6 +193,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
     const auto ended =
         is_read_here ? clinical::record_entries(chart->json_of(i), session.language(), chart->chart.now) : clinical::RecordEntries();
     TimelineRecord row = timeline_record(session, record, source, is_read_here ? ended.entries : entries[i]);
+    row.status_text = clinical::joined({row.status_text, withdrawal_reason(record, chart->records, session.language())}, " ");
     if (record.corrected_by && names.contains(to_hex(*record.corrected_by))) row.corrected_by = names[to_hex(*record.corrected_by)];
     row.stay = stay_of_record(chart->chart, source, visits);
     if (clinical::RecordSearch search = query; !search.is_match()) {
@@ -191,6 +209,7 @@ Result<Reported<Timeline>> show_timeline(DoctorSession& session, const TimelineI
   std::ranges::sort(report.output.records, std::greater(),
                     [](const TimelineRecord& one) { return std::tie(one.date, one.written, one.record); });
   narrow_timeline(report.output, input, chart->chart);
+  mark_typed(report.output, *chart, entries);
   const clinical::ChartPresenter presenter(chart->chart);
   report.output.cutoff = chart_cutoff(presenter);
   report.output.gaps = presenter.gaps();

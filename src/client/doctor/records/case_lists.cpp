@@ -130,6 +130,10 @@ std::vector<CaseEntry> case_entries(const DoctorSession& session, const roles::E
   const roles::WriteSet view = session.step();
   const roles::RightId right = roles::emergency_right_id(opened.patient, opened.htxu());
   const auto basis = roles::agent::chart_basis(view, session.self().hospital(), opened.patient, session.now());
+  std::set<std::optional<TransactionHash>> corrections;
+  for (const roles::agent::ReadableRow& one : basis.records) {
+    if (one.row.corrected_by && !one.row.copies.items.empty()) corrections.insert(one.row.corrected_by);
+  }
   std::vector<CaseEntry> all;
   for (const roles::agent::ReadableRow& one : basis.records) {
     const roles::agent::Row& row = one.row;
@@ -143,7 +147,7 @@ std::vector<CaseEntry> case_entries(const DoctorSession& session, const roles::E
     // A record that its hospital has lost or left out may be refused, and must not hold up the first page.
     const auto order = cover->standing > roles::agent::Standing::listed ? roles::agent::LoadOrder{} : cover->order;
     all.push_back({*std::move(record), one.status(), order, is_here && !one.is_hidden, is_read && !one.is_hidden,
-                   cover->was_missed || one.is_hidden});
+                   cover->was_missed || one.is_hidden, corrections.contains(row.htxm)});
   }
   std::ranges::stable_sort(all, {}, &CaseEntry::order);
   return all;
@@ -151,7 +155,7 @@ std::vector<CaseEntry> case_entries(const DoctorSession& session, const roles::E
 
 bool CaseEntry::is_for_summary() const {
   const auto& topics = entry.keywords.items;
-  return is_fhir.value_or(topics.size() != 1 || topics.front().value != "documents");
+  return corrects_copy || is_fhir.value_or(topics.size() != 1 || topics.front().value != "documents");
 }
 
 CaseStateName state_of_case(const roles::WriteSet& view, const roles::EmergencyCase& opened) {

@@ -26,11 +26,12 @@ struct CaseEntry : roles::agent::CaseRecord {
   bool is_here = false;  // by any right
   bool is_read = false;  // by this case
   bool was_missed = false;
+  bool corrects_copy = false;  // It replaces a record that the doctor has read.
 
   [[nodiscard]] bool has_ended() const {
     return status == clinical::RecordStatus::corrected || status == clinical::RecordStatus::withdrawn;
   }
-  // Says whether it may be FHIR. Without a list, only the index's topics can say that it is not.
+  // Says whether it is such a correction, or may be FHIR. Without a list, only the index's topics can say that it is not.
   [[nodiscard]] bool is_for_summary() const;
 };
 // Returns the records that the case covers now, the most urgent first.

@@ -1,13 +1,17 @@
 // caduceus doctor write, written: records for a patient, delivered to the hospital that stores them
 // (docs/protocol.md §5).
 // caduceus doctor correct, withdraw: a record stays as it was signed, and another one says what takes its place.
+#include "client/doctor/chart/chart_refresh.h"
+#include "client/doctor/chart/doctor_chart.h"
 #include "client/doctor/delivery/doctor_delivery.h"
 #include "client/doctor/patients/card_input.h"
 #include "client/doctor/writing/doctor_writing.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/merge/versions.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "host/fhir/file.h"
+#include "host/formats/current_reading.h"
 
 namespace caduceus {
 namespace {
@@ -129,14 +133,7 @@ struct WithdrawInput : WrongRecordInput {
   }
 };
 
-// The record that is to be replaced.
-struct Replaced {
-  TransactionHash htxm{};
-  std::string place;
-  std::string title;
-};
-
-// Finds it among those that this doctor wrote for her. A record of before this agent kept a list is taken by its htxM,
+// Finds a record among those that this doctor wrote for her. A record of before this agent kept a list is taken by its htxM,
 // and the hospital says whether it is the doctor's.
 Result<Replaced> find_replaced(DoctorSession& session, const WrongRecordInput& input) {
   TRY(const Identity patient, present_patient(session, input.chart.patient));
@@ -202,19 +199,33 @@ Result<void> write_instead(DoctorSession& session, Chart& chart, const Replaced&
   return {};
 }
 
+// Only a stop or a withdrawal takes an allergy or a medicine off the chart, and only a withdrawal undoes a stop.
+Result<void> check_file_may_replace(const DoctorSession& session, const Replaced& replaced, const RecordSource& file) {
+  if (replaced.typed)
+    return failure("a file cannot replace a record that was typed: repeat the command that wrote it, with --corrects {0}"_t,
+                   {replaced.place});
+  const auto entries = [&](const std::string& json) {
+    return clinical::record_entries(formats::current_reading(json), session.language(), seconds_at(session.now())).entries;
+  };
+  const clinical::Texts dropped = clinical::dropped_entries(entries(replaced.content), entries(fhir_in(file)));
+  if (dropped.empty()) return {};
+  return failure(
+      "this file would take these entries off the chart: {0}. If they are wrong, withdraw the record, and add the file by itself"_t,
+      {shown_text(clinical::Formatter(session.language()).clauses(dropped), 512)});
+}
+
 Result<Reported<WriteOutput>> correct_record(DoctorSession& session, const CorrectInput& input) {
   TRY_VOID(input.sources.check());
   Reported<WriteOutput> report;
   deliver_first(session, report, any_size);
-  if (waiting_named(session, input))
-    return failure("no hospital has stored this record yet: withdraw it, and write the corrected version"_t);
-  TRY(const Replaced replaced, find_replaced(session, input));
+  TRY(const Replaced replaced, find_corrected(session, input.chart.patient, input.record));
   const ImportedFiles files(session);
   TRY(Chart chart, find_chart(session, input.chart, replaced.htxm));
   TRY(Sources sources, read_sources(session, input.sources, Purpose::write, recogniser(session, chart)));
   if (sources.records.size() != 1)
     return failure("a correction must be a single record, but there are {0}: choose with --only"_t,
                    {std::to_string(sources.records.size())});
+  TRY_VOID(check_file_may_replace(session, replaced, sources.records.front()));
   TRY_VOID(write_instead(session, chart, replaced, std::move(sources), input.chart.is_sure, report));
   return report;
 }
@@ -258,6 +269,28 @@ Result<Reported<WriteOutput>> withdraw(DoctorSession& session, const WithdrawInp
 
 }  // namespace
 
+Result<Replaced> find_corrected(DoctorSession& session, const CardInput& patient, const std::string& record) {
+  const WrongRecordInput input{{patient, {}}, record};
+  if (waiting_named(session, input))
+    return failure("no hospital has stored this record yet: withdraw it, and write the corrected version"_t);
+  TRY(Replaced replaced, find_replaced(session, input));
+  TRY(const Identity whose, present_patient(session, patient));
+  TRY_VOID(check_may_read(session));
+  const auto find_copy = [&] {
+    const std::vector<ReadableRecord> all = readable_records(session, whose);
+    const auto found = std::ranges::find(all, std::optional(replaced.htxm), &ReadableRecord::htxm);
+    return found == all.end() ? ReadableRecord() : *found;
+  };
+  // The doctor may have written it on another device.
+  if (std::vector<Message> unanswered; find_copy().file.empty()) refresh_chart(session, whose, unanswered);
+  const ReadableRecord copy = find_copy();
+  if (const auto bytes = read_unchanged(copy)) replaced.content = as_text(bytes->expose());
+  if (copy.is_fhir && replaced.content.empty())
+    return failure("this record cannot be read now, so it cannot be corrected: try again later, or withdraw it"_t);
+  replaced.typed = own_typed_record(copy);
+  return replaced;
+}
+
 void add_writing(std::vector<Operation<DoctorSession>>& table) {
   add_checking(table);
   table.push_back(operation(
@@ -268,7 +301,7 @@ void add_writing(std::vector<Operation<DoctorSession>>& table) {
 }
 
 void add_corrections(std::vector<Operation<DoctorSession>>& table) {
-  table.push_back(operation(Effect::writes, "correct", "Replace one of your records with a corrected version"_t,
+  table.push_back(operation(Effect::writes, "correct", "Replace one of your files with a corrected version"_t,
                             "doctor correct --dir dr-lee --patient card --record 1.2 letter.pdf", correct_record));
   table.push_back(operation(Effect::writes, "withdraw", "Withdraw one of your records without replacing it"_t,
                             "doctor withdraw --dir dr-lee --patient card --record 1.2 --reason \"wrong patient\"", withdraw));

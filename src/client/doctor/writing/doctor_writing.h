@@ -10,6 +10,7 @@
 #include "client/doctor/session/doctor_session.h"
 #include "client/operation/operation.h"
 #include "core/roles/doctor/records/doctor_deliveries.h"
+#include "host/fhir/forms.h"
 
 namespace caduceus {
 
@@ -109,6 +110,8 @@ struct Addressee {
 [[nodiscard]] fhir::Recognise recogniser(const DoctorSession& session, const Chart& chart);
 // Judges whether the records are the patient's, and notes it in the chart.
 void judge_sources(DoctorSession& session, Chart& chart, const Sources& sources);
+// Returns the JSON of a record; empty if it is not FHIR.
+[[nodiscard]] std::string fhir_in(const RecordSource& source);
 // Tells the writer what the labels of these records will do.
 void warn_of_holds(DoctorSession& session, Chart& chart, const Sources& sources);
 // Asks the hospital for the patient's holds, and warns if one of these records lacks their label.
@@ -170,6 +173,17 @@ struct WriteOutput {
                                                             std::span<const RecordSource> sources, Repeats repeats);
 // Adds what was written, and says if a record still waits for the hospital.
 void add_written(const DoctorSession& session, const Chart& chart, std::vector<WrittenRow> records, Reported<WriteOutput>& report);
+
+// The record that is to be replaced.
+struct Replaced {
+  TransactionHash htxm{};
+  std::string place;
+  std::string title;
+  std::string content{};  // as it was signed
+  std::optional<fhir::TypedRecord> typed{};  // if a form has made it
+};
+// Finds one of the doctor's records by its number, and reads it. Errors: it still waits, was replaced already, or cannot be read.
+[[nodiscard]] Result<Replaced> find_corrected(DoctorSession& session, const CardInput& patient, const std::string& record);
 
 // caduceus doctor check
 void add_checking(std::vector<Operation<DoctorSession>>& table);

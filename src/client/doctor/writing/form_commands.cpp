@@ -26,10 +26,14 @@ struct FormInput {
   std::string time;
   bool is_sensitive = false;
   bool is_held = false;
+  std::string corrects{};
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_option("--time", time, "The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC"_t);
+    const Option timed =
+        command.add_option("--time", time, "The time with its zone, such as 2026-11-30T14:05:00+08:00; by default now, in UTC"_t);
+    command.add_option("--corrects", corrects, "The number of your record that this replaces, such as 1.2; give all its fields again"_t)
+        .excludes(timed);
     command.add_flag("--sensitive", is_sensitive,
                      "Label the record as sensitive, so that a consent includes it only if the patient chooses it"_t);
   }
@@ -73,7 +77,7 @@ struct EndingFormInput : FormInput {
 
   void declare(const Command& command) {
     FormInput::declare(command);
-    command.add_option("--entry", entry, "The chart entry's id, or a unique part of its name"_t).required();
+    command.add_option("--entry", entry, "The chart entry's id, or a unique part of its name; a correction keeps its entry"_t);
     command.add_option("--reason", reason, "The reason, shown to the patient and their other doctors"_t);
   }
 };
@@ -116,16 +120,42 @@ Result<std::string> form_time(const DoctorSession& session, const std::string& g
   return given;
 }
 
+using TypedForm = fhir::TypedRecord::Form;
+using EarlierVersion = std::optional<Replaced>;  // none for a new record; otherwise it is `typed`
+
+Result<EarlierVersion> earlier_version(DoctorSession& session, const FormInput& input, TypedForm form) {
+  if (input.corrects.empty()) return EarlierVersion{};
+  Report unsent;  // sign_form() tries again, and reports what still waits.
+  deliver_first(session, unsent, any_size);
+  TRY(Replaced record, find_corrected(session, input.patient, input.corrects));
+  if (!record.typed || record.typed->form != form) return failure("the record {0} was not written with this form"_t, {record.place});
+  return EarlierVersion(std::move(record));
+}
+
+// Returns the record that was signed for a form, if any.
+Result<std::optional<roles::Written>> signed_for(DoctorSession& session, const Identity& patient, const RecordSource& source) {
+  if (source.note.replaces) {
+    // An earlier version may have the same bytes.
+    const auto all = roles::written_for(session.step(), patient);
+    const roles::Written* const later = roles::WrittenIndex(all).successor_of(*source.note.replaces);
+    return later != nullptr && !later->record.place ? std::optional(*later) : std::nullopt;
+  }
+  TRY(const auto planned, plan_records(session, patient, {&source, 1}, Repeats::left_out));
+  return planned.front().before;
+}
+
 // Signs and delivers the resource that `make` returns. The title names no illness: the hospital's clerks see it.
-Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput& input, const std::string& title,
-                                        const std::function<std::string(const fhir::FormContext&)>& make) {
-  TRY(const std::string time, form_time(session, input.time));
+// A correction keeps its record's time and label, and its title if this one is empty. The hospital keeps its hold.
+Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput& input, const EarlierVersion& earlier,
+                                        const std::string& title, const std::function<std::string(const fhir::FormContext&)>& make) {
+  TRY(const std::string time, earlier ? Result<std::string>(earlier->typed.value().time) : form_time(session, input.time));
   TRY(const Addressee given, addressee_of(session, input.patient));
   const Addressee present = with_present_keys(session, given);
   const Identity& patient = present.patient;
   Chart chart{present.card, known_patient(session.step(), patient), shown_name(session.step(), patient).value_or(""), ""};
   std::string resource = make({patient_id(patient), session.display_name(session.self().identity()), time});
-  if (input.is_sensitive) resource = fhir::labelled_as_sensitive(resource);
+  if (input.is_sensitive || (earlier && earlier->typed.value().fields.contains("sensitive")))
+    resource = fhir::labelled_as_sensitive(resource);
   if (input.is_held) {
     resource =
         fhir::with_meta_element(resource, "security", R"({"system":"http://terminology.hl7.org/CodeSystem/v3-ActCode","code":"NOPAT"})");
@@ -141,16 +171,18 @@ Result<Reported<WriteOutput>> sign_form(DoctorSession& session, const FormInput&
   RecordSource source{file, shown_text(day + " " + title, 256), day, "application/fhir+json", "", {}};
   for (const std::string& word : keywords_of(entries_of(clinical::Resources(record), clinical::Formatter(session.language()), 0)))
     source.note.keywords.items.push_back({word});
+  if (earlier) source.note.replaces = earlier->htxm;
+  if (earlier && title.empty()) source.title = earlier->title;
   const Sources sources{{source}, {}};
   TRY_VOID(open_chart(session, chart, sources, false));
-  auto written = write_records(session, chart, sources.records, Repeats::left_out);
+  auto written = write_records(session, chart, sources.records, earlier ? Repeats::written : Repeats::left_out);
   if (written) {
+    if (earlier) written->front().replaces = earlier->place;
     add_written(session, chart, *std::move(written), report);
     return report;
   }
   // What is signed and waits for the hospital must not be typed again, so it is listed with the reason for which it waits.
-  TRY(const auto planned, plan_records(session, patient, sources.records, Repeats::left_out));
-  const auto& queued = planned.front().before;
+  TRY(const auto queued, signed_for(session, patient, source));
   if (!queued)
     return written.error().has_cause(Reject::visit_unknown) ? failure(not_linked_in_words(session)) : tl::unexpected(written.error());
   const WrittenRow row = written_row_of(session, *queued);
@@ -163,17 +195,18 @@ Result<Reported<WriteOutput>> sign_note(DoctorSession& session, const NoteFormIn
   if (one_line(input.text).empty()) return failure("{0} must not be empty"_t, {"--text"});
   if (input.text.size() > longest_note) return failure("{0} can have at most {1} bytes"_t, {"--text", std::to_string(longest_note)});
   TRY(const std::string given, field("--title", input.title));
-  const std::string title = clinical::first_of({given, session.say("form\4Note"_t)});
-  const std::string beginning = shown_text(input.text, 100);
-  const std::string description = clinical::first_of({given, beginning + (beginning == one_line(input.text) ? "" : "…")});
-  return sign_form(session, input, title,
-                   [&](const fhir::FormContext& context) { return note_resource(context, description, input.text); });
+  TRY(const EarlierVersion earlier, earlier_version(session, input, TypedForm::note));
+  const std::string title = earlier || !given.empty() ? given : session.say("form\4Note"_t);
+  return sign_form(session, input, earlier, title, [&](const fhir::FormContext& context) {
+    return note_resource(context, earlier && given.empty() ? earlier->typed.value().field("title") : given, input.text);
+  });
 }
 
 Result<Reported<WriteOutput>> sign_allergy(DoctorSession& session, const AllergyFormInput& input) {
   TRY(const std::string substance, field("--substance", input.substance, Need::required));
   TRY(const std::string reaction, field("--reaction", input.reaction));
-  return sign_form(session, input, session.say("Allergy recorded"_t), [&](const fhir::FormContext& context) {
+  TRY(const EarlierVersion earlier, earlier_version(session, input, TypedForm::allergy));
+  return sign_form(session, input, earlier, session.say("Allergy recorded"_t), [&](const fhir::FormContext& context) {
     return allergy_resource(context, {substance, reaction, input.criticality, input.is_suspected});
   });
 }
@@ -206,7 +239,8 @@ Result<Reported<Prescribed>> sign_order(DoctorSession& session, const OrderFormI
     written.output.name = shown_name(session.step(), patient).value_or("");
     written.say(session.say("Nothing was signed."_t));
   } else {
-    TRY(written, sign_form(session, input, session.say("Medicine started"_t), make));
+    TRY(const EarlierVersion earlier, earlier_version(session, input, TypedForm::prescribe));
+    TRY(written, sign_form(session, input, earlier, session.say("Medicine started"_t), make));
   }
   Reported<Prescribed> report(Prescribed{written.output, {unknown}});
   static_cast<Report&>(report) = static_cast<const Report&>(written);
@@ -284,6 +318,22 @@ bool has_unseen_entry(const DoctorSession& session, const Identity& patient, con
   return is_unseen(line.entry) || std::ranges::any_of(line.merged, is_unseen);
 }
 
+// An earlier release shows a rejection as an ordinary ending, so its reason has to say what it is.
+std::string reason_of_rejection(const DoctorSession& session, const std::string& reason) {
+  const std::string label = session.say("not this patient's"_t);
+  return reason.starts_with(label) ? reason : clinical::Formatter(session.language()).labelled(label, reason);
+}
+
+// Only the reason of an ending can be corrected. One that has ended the wrong entry is withdrawn.
+Result<Reported<WriteOutput>> correct_ending(DoctorSession& session, const EndingFormInput& input, TypedForm form) {
+  if (!input.entry.empty()) return failure("a correction keeps its entry: leave out --entry, or withdraw the record"_t);
+  TRY(const EarlierVersion earlier, earlier_version(session, input, form));
+  const fhir::TypedRecord& ending = earlier.value().typed.value();
+  TRY(const std::string reason, field("--reason", input.reason, ending.fields.contains("allergy") ? Need::required : Need::optional));
+  const std::string why = ending.fields.contains("wrong-patient") ? reason_of_rejection(session, reason) : reason;
+  return sign_form(session, input, earlier, "", [&](const fhir::FormContext& context) { return corrected_ending(context, ending, why); });
+}
+
 Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFormInput& input, EndingTarget target, Wording title) {
   const bool is_rejection = target == EndingTarget::wrong_patient;
   TRY(const std::string entry, field("--entry", input.entry, Need::required));
@@ -322,22 +372,22 @@ Result<Reported<WriteOutput>> sign_ending(DoctorSession& session, const EndingFo
   const FormInput form{input.patient, input.time,
                        input.is_sensitive || (is_labelled(line->entry) && std::ranges::all_of(line->merged, is_labelled)),
                        is_held(line->entry) && std::ranges::all_of(line->merged, is_held)};
-  // An earlier release shows a rejection as an ordinary ending, so its reason has to say what it is.
-  const clinical::Formatter format(session.language());
-  const std::string why = is_rejection ? format.labelled(format.say("not this patient's"_t), reason) : reason;
+  const std::string why = is_rejection ? reason_of_rejection(session, reason) : reason;
   const auto make = [&](const fhir::FormContext& context) {
     return ending_resource(context, chart->chart, *line, why, is_rejection ? clinical::Ending::wrong_patient : clinical::Ending::over);
   };
-  TRY(auto report, sign_form(session, form, session.say(title), make));
+  TRY(auto report, sign_form(session, form, {}, session.say(title), make));
   report.say(session.say("Ended: {0}"_t, {one_line(chart->chart.entries[line->entry].name)}));
   return report;
 }
 
 Result<Reported<WriteOutput>> sign_stop(DoctorSession& session, const EndingFormInput& input) {
+  if (!input.corrects.empty()) return correct_ending(session, input, TypedForm::stop);
   return sign_ending(session, input, EndingTarget::medicine, "Medicine stopped"_t);
 }
 
 Result<Reported<WriteOutput>> sign_resolution(DoctorSession& session, const ResolveFormInput& input) {
+  if (!input.corrects.empty()) return correct_ending(session, input, TypedForm::resolve);
   if (input.is_wrong_patient) return sign_ending(session, input, EndingTarget::wrong_patient, "Entry marked as another patient's"_t);
   if (input.is_allergy) return sign_ending(session, input, EndingTarget::allergy, "Allergy recorded"_t);
   return sign_ending(session, input, EndingTarget::other, "Problem ended"_t);

@@ -89,14 +89,14 @@ Result<Reported<HoldRows>> release_held(DoctorSession& session, const ReleaseInp
   return holds_report(session, {&*found, 1});
 }
 
+void add_hold_warning(Chart& chart, const Message& text) { chart.judged.warnings.push_back(chart.hold_warnings.emplace_back(text)); }
+
+}  // namespace
+
 std::string fhir_in(const RecordSource& source) {
   return source.media_type.starts_with("application/fhir+json") ? formats::file_part(source.file, 0, fhir::most_records_size).value_or("")
                                                                 : "";
 }
-
-void add_hold_warning(Chart& chart, const Message& text) { chart.judged.warnings.push_back(chart.hold_warnings.emplace_back(text)); }
-
-}  // namespace
 
 void warn_of_unlabelled(DoctorSession& session, Chart& chart, const Sources& sources) {
   const RecordsClient::Sparing sparing(session.hospitals());

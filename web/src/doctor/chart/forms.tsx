@@ -23,10 +23,12 @@ export function localInstant(now: Date): string {
 function send({ patient: known, form, fields }: Draft) {
   const { time, title, reaction, reason, days, text = "", substance = "", medicine = "", dosage = "", entry = "" } = fields;
   const criticality = (["high", "low"] as const).find((one) => one === fields.criticality);
-  const common = { known, time, sensitive: !!fields.sensitive };
+  const { corrects } = fields;
+  const common = { known, sensitive: !!fields.sensitive, ...(corrects ? { corrects } : { time }) };
   if (form === "note") return call(form, { ...common, text, title, hold: !!fields.hold });
   if (form === "allergy") return call(form, { ...common, substance, reaction, criticality, suspected: !!fields.suspected });
   if (form === "prescribe") return call(form, { ...common, medicine, dosage, reason, days: days ? Number(days) : undefined });
+  if (corrects) return call(form, { ...common, reason });
   if (form === "resolve")
     return call(form, { ...common, entry, reason, allergy: fields.ends === "allergies", "wrong-patient": fields.ends === "wrong_patient" });
   return call(form, { ...common, entry, reason });
@@ -47,7 +49,8 @@ function discard({ patient, form }: Draft, signed?: "delivered" | "waits"): Prom
   return saveDrafts();
 }
 
-function titleOf({ form, fields: { ends = "problems" } }: Draft): string {
+function titleOf({ form, fields: { ends = "problems", corrects } }: Draft): string {
+  if (corrects) return say(form === "note" || form === "allergy" || form === "prescribe" ? `correct_${form}` : "correct_ending");
   if (ends === "allergies" || ends === "pregnancy" || ends === "wrong_patient") return say(`end_${ends}`);
   return say(form === "resolve" && ends !== "problems" ? "end_entry" : form);
 }
@@ -105,13 +108,17 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
       <WritingLimit key={`${patient} ${form}`} patient={patient} isBegun={!!kept}>
         <Form key={`${form} ${draft.fields.entry}`} send={say("sign")} beside={beside} onSend={() => sign(draft)}>
           <FormFields form={form} fields={draft.fields} change={change} chart={chart} />
-          <Tick
-            label={say("sensitive")}
-            hint={say("sensitive_hint")}
-            isTicked={!!draft.fields.sensitive}
-            onTick={(is) => change({ sensitive: is ? "yes" : undefined })}
-          />
-          {form === "note" && (
+          {draft.fields.sensitive === "kept" ? (
+            <p>{say("stays_sensitive")}</p>
+          ) : (
+            <Tick
+              label={say("sensitive")}
+              hint={say("sensitive_hint")}
+              isTicked={!!draft.fields.sensitive}
+              onTick={(is) => change({ sensitive: is ? "yes" : undefined })}
+            />
+          )}
+          {form === "note" && !draft.fields.corrects && (
             <Tick label={say("hold")} isTicked={!!draft.fields.hold} onTick={(is) => change({ hold: is ? "yes" : undefined })} />
           )}
           <Later quietly draw={({ HoldHints }) => <HoldHints key={patient} draft={draft} born={chart?.patient.birth_date} />} />
@@ -192,7 +199,7 @@ function FormFields({
       <p class="headline" dir="auto">
         {fields.name}
       </p>
-      <TextField {...text("reason", form === "stop" || fields.ends === "allergies")} />
+      <TextField {...text("reason", form === "stop" || fields.ends === "allergies" || !!fields.allergy)} />
     </>
   );
 }

@@ -9,6 +9,7 @@ import { say } from "../../words/chart.ts";
 import { say as sayDoctor, tell } from "../../words/doctor.ts";
 import { call, useReport } from "../operations.ts";
 import { DiscardWaiting } from "./discard_waiting.tsx";
+import { openForm } from "./drafts.ts";
 import type { Scope } from "./scope.ts";
 import { dayOf, originOf, titleOf } from "./timeline.tsx";
 
@@ -43,6 +44,14 @@ export function Sources({ scope, records: names }: { scope: Scope; records: read
   );
 }
 
+// Opens the form that has made a record, filled in with what the record says. `entry` gives each record a draft of its own.
+async function correctInForm(patient: string, record: string): Promise<void> {
+  const { typed } = (await call("show", { known: patient, record, offline: true })).report;
+  if (!typed) throw new Error(say("record_gone"));
+  const fields = Object.fromEntries(typed.fields);
+  openForm(patient, typed.form, { ...fields, sensitive: fields.sensitive && "kept", entry: record, corrects: record });
+}
+
 function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
   const [isWithdrawing, setWithdrawing] = useState(false);
   const isChangeable = record.is_own && record.is_delivered && record.status === "current" && record.content !== "notice";
@@ -55,9 +64,13 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
         </h2>
         {isChangeable && (
           <div class="actions">
-            <a class="button" href={scope.address("correct", record.record)}>
-              {sayDoctor("correct")}
-            </a>
+            {record.is_typed ? (
+              <Button onPress={() => correctInForm(scope.patient, record.record)}>{say("do_correct")}</Button>
+            ) : (
+              <a class="button" href={scope.address("correct", record.record)}>
+                {sayDoctor("correct")}
+              </a>
+            )}
             <Button onPress={() => setWithdrawing(true)}>{sayDoctor("withdraw")}</Button>
           </div>
         )}
@@ -70,6 +83,7 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
           .filter(Boolean)
           .join(" · ")}{" "}
         {record.origin === "system" && <OriginLabel origin="system" />}
+        {record.is_sensitive && <span class="label">{say("sensitive")}</span>}
       </p>
       <OriginNotice origin={record.origin} />
       {record.error_reports.map((text) => (

@@ -123,13 +123,14 @@ function Row({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
         <bdi class="headline">{titleOf(record)}</bdi>
         <StatusLabel status={record.status} /> <OriginMark origin={record.origin} /> <NewMark record={record.record} scope={scope} />
         {record.is_own && <span class="label">{say(record.is_delivered ? "yours" : "waits_for_hospital")}</span>}{" "}
+        {record.is_sensitive && <span class="label">{say("sensitive")}</span>}{" "}
         {record.content === "not_fetched" && <span class="label warning">{say("not_fetched")}</span>}
         {record.excerpts.map((one) => (
           <mark dir="auto">{one}</mark>
         ))}
         {record.excerpts.length === 0 && (
           <span class="hint" dir="auto">
-            {record.contents}
+            {[record.contents, record.status === "withdrawn" && record.status_text].filter(Boolean).join(" · ")}
           </span>
         )}
       </span>
