@@ -35,6 +35,15 @@ export const fixedFaults: Record<string, string> = {
     consent to=staff-h2 follows=no app=closes; stop by=staff-h2 fact=3; openApp; feed at=h1 via=put kind=result label=none`,
   "A doctor's unsent record waits encrypted.": 'join; down at=h1; write by=staff-h1 kind=medicine label=sensitive; up at=h1',
 
+  // Corrections and withdrawals
+  'A file cannot replace a typed allergy.': 'join; write by=staff-h1 kind=allergy label=none; correct with=file',
+  'A typed correction reaches a consent and an emergency, and a stop still ends it.': `join; write by=staff-h1 kind=medicine label=none;
+    consent to=staff-h2 follows=yes; firstCard app=closes; correct with=form; emergency by=staff-h4; stop by=staff-h1`,
+  'A corrected note keeps its title, its label and its hold.': `join; write by=staff-h1 kind=note label=sensitive;
+    write by=staff-h1 kind=note label=held; consent to=staff-h2 follows=yes; correct fact=2 with=form; correct fact=3 with=form; release`,
+  'Other doctors see why a record was withdrawn.':
+    'join; write by=staff-h1 kind=allergy label=none; consent to=staff-h2 follows=yes; withdraw',
+
   // Writing in an emergency
   'A doctor with an open emergency can write, and the next emergency has it.':
     'join; feed via=put kind=medicine label=none; firstCard app=closes; emergency by=staff-h4; writeInEmergency; stopInEmergency; emergency by=staff-h3; openApp',

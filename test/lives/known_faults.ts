@@ -37,18 +37,6 @@ const after =
 export const knownFaults: KnownFault[] = [
   // The apps
   {
-    id: 'file-replaces-entry',
-    what: 'A file can replace a typed allergy or medicine, which then leaves every chart.',
-    patterns: { accepted: after('correct', /a file has replaced/) },
-    example: 'join; write by=staff-h1 kind=allergy label=none; correct',
-  },
-  {
-    id: 'withdrawal-reason',
-    what: 'Other doctors do not see why a record was withdrawn.',
-    patterns: { 'reason missing': about(({ role }) => role === 'withdrawal') },
-    example: 'join; write by=staff-h1 kind=allergy label=none; consent to=staff-h2 follows=yes; withdraw',
-  },
-  {
     id: 'copy-lacks-document',
     what: 'A link or a summary lacks the documents that were ticked for it.',
     patterns: { missing: about(({ fact }, { reader }) => reader === 'outsider' && (fact.kind === 'note' || fact.kind === 'upload')) },

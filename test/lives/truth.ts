@@ -99,6 +99,8 @@ export interface MedicalRecord {
   isUnderTemporaryNumber?: boolean;
   /** This repeat is a letter, whose text mentions the fact. */
   isLetter?: boolean;
+  /** A doctor has typed this entry into a form. */
+  isTyped?: boolean;
   /** The patient's app has run with this record, and could reach all of their hospitals. */
   isKnownToApp?: boolean;
   isConfidential: boolean;

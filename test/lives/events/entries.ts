@@ -20,11 +20,20 @@ import { addRecord, changeableFacts, kindWeights, labelsOf, labelWeights, newFac
 
 type Form = 'allergy' | 'medicine' | 'note';
 
-export function fillIn(family: Family, doctor: Doctor, { fact, word }: MedicalRecord, patient: { patient: string } | { known: string }) {
-  const [agent, input] = [family.agent(doctor), { ...patient, sensitive: fact.isSensitive }];
+/** A correction repeats neither the label, the hold nor the title, because it has to keep them. */
+export function fillIn(
+  family: Family,
+  doctor: Doctor,
+  record: MedicalRecord,
+  patient: { patient: string } | { known: string },
+  corrects?: string,
+) {
+  const { fact, word } = record;
+  record.isTyped = true;
+  const [agent, input] = [family.agent(doctor), { ...patient, ...(corrects ? { corrects } : { sensitive: fact.isSensitive }) }];
   if (fact.kind === 'allergy') return agent.try('doctor allergy', { ...input, substance: fact.name, reaction: word });
   if (fact.kind === 'medicine') return agent.try('doctor prescribe', { ...input, medicine: fact.name, dosage: word });
-  return agent.try('doctor note', { ...input, title: fact.name, text: word, hold: fact.heldUntil !== undefined });
+  return agent.try('doctor note', { ...input, text: word, ...(!corrects && { title: fact.name, hold: fact.heldUntil !== undefined }) });
 }
 
 async function write(family: Family, doctor: Doctor, record: MedicalRecord) {
@@ -76,16 +85,23 @@ function ownFacts(family: Family, person: Person, choose: (fact: Fact, doctor: D
   });
 }
 
-/** A file cannot replace a typed allergy or medicine, because the entry would leave every chart. */
+async function correctInForm(family: Family, fact: Fact, doctor: Doctor, place: string) {
+  const record = addRecord(family, fact, 'correction');
+  const answer = await fillIn(family, doctor, record, checkIn(family, fact.person), place);
+  if (!answer.isDone) throw new Refused(answer);
+  await noteStored(family, record);
+}
+
+/** A file cannot replace a typed record, because its entry would leave every chart. */
 async function correctByFile(family: Family, fact: Fact, doctor: Doctor, place: string) {
   const record = addRecord(family, fact, 'correction');
   const files = [family.newFile('correction.txt', `${fact.name}: ${record.word}`)];
   const answer = await family
     .agent(doctor)
     .try('doctor correct', { ...checkIn(family, fact.person), record: place, files, title: fact.name });
-  if (fact.kind !== 'note' && !family.expectRefusal(answer, `a file has replaced ${describe(entryOf(fact))}`, { record })) return;
+  if (entryOf(fact).isTyped && !family.expectRefusal(answer, `a file has replaced ${describe(entryOf(fact))}`, { record })) return;
   if (!answer.isDone) throw new Refused(answer);
-  fact.isDoubtful = fact.kind !== 'note';
+  fact.isDoubtful = entryOf(fact).isTyped === true;
   await noteStored(family, record);
 }
 
@@ -148,11 +164,14 @@ export const entryEvents: Events = {
   },
 
   correct: {
-    weight: 1,
+    weight: 2,
     choices: (family, person) =>
-      ownFacts(family, person, (fact, doctor, place) =>
-        when(!fact.isSensitive, () => [choice({ fact: fact.id }, async () => correctByFile(family, fact, doctor, await place()))]),
-      ),
+      ownFacts(family, person, (fact, doctor, place) => [
+        ...when(entryOf(fact).isTyped, () => [
+          choice({ fact: fact.id, with: 'form' }, async () => correctInForm(family, fact, doctor, await place()), 4),
+        ]),
+        choice({ fact: fact.id, with: 'file' }, async () => correctByFile(family, fact, doctor, await place())),
+      ]),
   },
   stop: { weight: 4, choices: doctorStops },
   withdraw: {
