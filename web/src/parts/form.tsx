@@ -116,7 +116,8 @@ export function TextField(given: TextInput) {
   const shared = { ...control, value, autocomplete, dir: "auto" as const, ...(isSecret && { autocomplete: "off", spellcheck: false }) };
   const take = (event: Event) => {
     const input = event.currentTarget as Control;
-    input.setCustomValidity(tooLong(input.value, mostBytes));
+    const isBlank = field.required && type !== "password" && /^\s+$/.test(input.value);
+    input.setCustomValidity(isBlank ? say("field_missing") : tooLong(input.value, mostBytes));
     onValue(input.value);
   };
   return around(

@@ -1,6 +1,7 @@
 
 #include "core/roles/patient/audit/patient_accesses.h"
 
+#include "core/base/shown_text.h"
 #include "core/roles/emergency/lookup.h"
 #include "core/roles/patient/audit/author_reads.h"
 #include "core/roles/patient/audit/earlier_accesses.h"
@@ -184,10 +185,10 @@ bool has_unlock_request(const WriteSet& step) {
 
 Checked<HeldDispute> begin_dispute(WriteSet& step, const NetworkId& net, const AggregateKey& account, const TransactionHash& htxu,
                                    const std::string& words, Time now, Rng& rng) {
+  if (one_line(words).empty()) return reject(Reject::too_short);
   if (auto begun = step.get(disputes, htxu)) return *std::move(begun);
   const auto found = step.get(found_emergencies, htxu);
   if (!found) return reject(Reject::dispute_request);
-  if (words.empty()) return reject(Reject::too_short);
   if (words.size() > 4096) return reject(Reject::too_long);
   const DisputeTerms terms{account.identity, htxu, dispute_text_hash(words), now};
   HeldDispute dispute{sign_terms(net, terms, account, rng), {words}, found->record.terms.hospital, {}, false, {}, false};

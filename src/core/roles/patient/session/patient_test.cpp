@@ -348,12 +348,13 @@ TEST_F(PatientTest, a_dispute_is_of_what_she_found_and_is_answered_in_the_words_
   const NetworkId net{1};
   const Identity account{Role::patient_med, {std::string(64, 'a')}, 1};
   const AggregateKey key = extract_aggregate_key(world.secrets.aggregate, account);
-  const auto dispute = [&](const TransactionHash& htxu) {
-    return step([&](WriteSet& one) { return begin_dispute(one, net, key, htxu, "I was awake.", Sharing::now, world.rng); });
+  const auto dispute = [&](const TransactionHash& htxu, const std::string& words = "I was awake.") {
+    return step([&](WriteSet& one) { return begin_dispute(one, net, key, htxu, words, Sharing::now, world.rng); });
   };
   const Emergency reading = on_sup(EmergencyKind::read);
   EXPECT_EQ(dispute(reading.first).error(), Reject::dispute_request);
   look({reading});
+  EXPECT_EQ(dispute(reading.first, " \n\t").error(), Reject::too_short);
   const HeldDispute held = must(dispute(reading.first));
   EXPECT_EQ(encode(must(dispute(reading.first)).transaction), encode(held.transaction));
   EXPECT_EQ(held.transaction.terms.text, dispute_text_hash("I was awake."));
