@@ -8,6 +8,7 @@ import { eventually } from '../../tools/devnet/patience.mjs';
 import { sized } from '../../tools/devnet/size.mjs';
 import { doctor, forTest, patient, runAndReset } from '../../tools/devnet/world.mjs';
 import { openBrowser } from '../../web/test/browser.mjs';
+import { watchLoading } from './pages/caveats.mjs';
 import { chartSection } from './pages/chart.mjs';
 import { repeatedHistory, sayYes, writeHistory } from './pages/long_history.mjs';
 import { markup, Person } from './pages/person.mjs';
@@ -57,12 +58,14 @@ async function fromYesToChart(person) {
   await person.page.reload();
   await person.sees('said yes');
   await look(person, 'home');
+  const falseAlarms = await watchLoading(person.page);
   await expectClicks(person, 1, async () => {
     await person.press('Read now');
     await person.page.locator('.patient-banner').getByText(allergen).waitFor();
     await chartSection(person, 'medicines').getByText(medicine).first().waitFor();
     await person.seesNoMore(/not loaded yet|not fully loaded/);
   });
+  assert.deepEqual(await falseAlarms(), []);
   const [{ summary: read }, own] = [await agent('chart'), await net.of(patient, 'patient', 'summary')];
   for (const key of ['allergies', 'medicines', 'problems', 'results', 'vital_signs']) {
     assert.deepEqual(read[key].map((one) => one.headline).sort(), own[key].map((one) => one.headline).sort(), key);

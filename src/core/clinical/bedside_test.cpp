@@ -130,6 +130,23 @@ TEST(Bedside, EveryAllergyOfAnUnreadRecordIsNamedAsOne) {
   EXPECT_EQ(presenter.empty_text(Section::allergies), "Not known: some records are unread.");
 }
 
+TEST(Bedside, AnEmptyListIsUnknownWhileRecordsAreAwaited) {
+  const auto empty_texts = [](SourceReason reason, Content second = Content::fhir) {
+    ChartInput made = chart_input({bundle({}), bundle({})});
+    made.coverage.findings.push_back({reason});
+    made.sources[1].content = second;
+    const Chart chart = chart_of(std::move(made));
+    const ChartPresenter presenter(chart);
+    return Texts{presenter.empty_text(Section::allergies), presenter.empty_text(Section::medicines),
+                 presenter.empty_text(Section::problems)};
+  };
+  const Texts unknown(3, "Not known: some records are unread.");
+  for (const SourceReason reason : {SourceReason::urgent_loading, SourceReason::index_loading, SourceReason::not_listed})
+    EXPECT_EQ(empty_texts(reason), unknown);
+  EXPECT_EQ(empty_texts(SourceReason::none, Content::not_fetched), unknown);
+  EXPECT_THAT(empty_texts(SourceReason::consent_fixed), testing::Each(testing::StartsWith("Nothing was found")));
+}
+
 TEST(Bedside, LeavingOutAStopOrAnAllergyHasNamedEffects) {
   const auto warfarin = [](const std::string& status) {
     return resource("MedicationRequest",

@@ -1,5 +1,6 @@
 // She is unconscious, and a doctor reads. She sees it, says that it was not right, and gets the desk's answer.
 import { expect } from '../../../tools/demo/story.mjs';
+import { watchLoading } from './caveats.mjs';
 import { chartSection, expectNotInChart, hiddenTitle, openSource, seesBanner, withdrawnAllergy } from './chart.mjs';
 import { recover } from './desk.mjs';
 import { openHerPage } from './consent.mjs';
@@ -47,11 +48,14 @@ async function open(he, scan, pin) {
   await he.fill('Your PIN', '000000');
   await he.press('Open the records');
   await he.sees('not the PIN that you chose');
+  const falseAlarms = await watchLoading(he.page);
   const { entries } = await openWithPin(he, pin);
   expect(!JSON.stringify(entries).includes(hiddenTitle), `a hidden record is listed: ${JSON.stringify(entries)}`);
   await chartSection(he, 'allergies').getByText('Penicillin').first().waitFor();
   await seesBanner(he);
   await he.sees('High blood pressure');
+  const alarms = await falseAlarms();
+  expect(alarms.length === 0, `a healthy emergency said: ${alarms}`);
   await expectNotInChart(he, withdrawnAllergy);
   await he.look();
   await he.follow('Access');

@@ -1,6 +1,6 @@
 // An open emergency of a patient who cannot speak: what can kill her first, then her records.
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { CaseEntryRow, CaseHospitalRow, CaseRow } from "../api_types.ts";
+import type { CaseEntryRow, CaseHospitalRow, CaseRow, DoctorSummary } from "../api_types.ts";
 import { formatTime } from "../format.ts";
 import { withPlainDates } from "../local_time.ts";
 import { hospitalName } from "../names.ts";
@@ -104,24 +104,27 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
   useEffect(() => {
     if (isBusy) return;
     if (answered > loadedFrom.current && unread > 0 && !(hasPin && isPinInDoubt)) void readRecords(of.case);
+    if (answered > loadedFrom.current && answered === of.hospitals.length) openingTroubles.delete(of.case);
     loadedFrom.current = answered;
   });
-  const hasFailed = troubles.length > 0 || unread > 0 || !!reading?.missing.length || of.hospitals.some((one) => one.state !== "answered");
+  // Only what the chart still lacks counts as a failure. A letter that did not come is no gap in the chart.
+  const lacksLetter = reading?.missing.some((one) => letters.includes(nameOf(one)));
+  const hasFailed = (loaded?: DoctorSummary) => !!loaded && (!!loaded.sources.alert || !!lacksLetter);
   const lacksLists = answered < of.hospitals.length;
   const whyEmpty = lacksLists ? "none_listed_yet" : "no_records_listed";
   // The alert then says why the chart is empty.
   const hasEnded = chart?.sources.hospitals.some(({ reason }) => reason === "emergency_ended" || reason === "emergency_barred");
-  const news = (
+  const news = (loaded?: DoctorSummary) => (
     <>
       <ReadingProgress of={of.case} text={say("asking_hospitals")} />
       <Troubles of={{ error }} />
       {isPinRefused && <Notice tone="bad">{say("pin_refused")}</Notice>}
-      {chart?.read === 0 && chart.waiting + unread === 0 && !isBusy && !hasEnded && (
+      {loaded?.read === 0 && loaded.waiting + unread === 0 && !hasEnded && (
         <Notice>{say(hasSome || of.entries.length > 0 ? "no_summary" : whyEmpty)}</Notice>
       )}
       {waiting && <PinDialog id={of.case} then={waiting.work} onClose={() => setWaiting(undefined)} />}
       <div class="actions">
-        {unread > 0 && (
+        {loaded && unread > 0 && (
           <Button kind="danger" onPress={() => retrieve(chart?.waiting ? undefined : forSummary)}>
             {say("complete_summary", { n: unread })}
           </Button>
@@ -134,10 +137,10 @@ function Opened({ of, path }: { of: CaseRow; path: Path }) {
         {letters.length > 0 && !opened && (
           <Button onPress={() => retrieve(letters)}>{sayChart("retrieve_letters", { n: letters.length })}</Button>
         )}
-        {!isBusy && (isAccess || hasFailed || chart?.sources.alert?.action === "retry") && (
+        {!isBusy && (isAccess || lacksLists || hasFailed(loaded)) && (
           <Button onPress={withPin(() => askHospitalsAgain(of.case))}>{say("ask_hospitals_again")}</Button>
         )}
-        {!isAccess && hasFailed && (
+        {!isAccess && hasFailed(loaded) && (
           <a class="button plain" href={scope.address("access")}>
             {say("what_failed")}
           </a>

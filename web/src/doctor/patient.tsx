@@ -22,7 +22,7 @@ import { Missing, ReadingProgress, useReading } from "./reading.tsx";
 export function PatientPage({ patient, path }: { patient: string; path: Path }) {
   useRefresh(patient);
   const isFirstTab = (path[0] ?? "summary") === "summary";
-  const news = <ConsentNews patient={patient} isFirstTab={isFirstTab} />;
+  const news = () => <ConsentNews patient={patient} isFirstTab={isFirstTab} />;
   return <ChartPage scope={scopeOf(patient)} path={path} news={news} retry={<Retry patient={patient} />} access={<Access patient={patient} />} />;
 }
 

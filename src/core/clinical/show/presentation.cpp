@@ -256,6 +256,13 @@ Texts keywords_to_show(const Formatter& format, const Source& source) {
   return names;
 }
 
+// Says whether a finding is about records that the reader may read, and that have not arrived yet.
+bool is_awaited(const SourceFinding& finding) {
+  using enum SourceReason;
+  constexpr std::array reasons{urgent_missing, not_listed, unavailable, urgent_loading, index_loading, loading};
+  return std::ranges::count(reasons, finding.reason) > 0;
+}
+
 }  // namespace
 
 Texts words_by_source(const Chart& chart) {
@@ -309,7 +316,7 @@ void ChartPresenter::count_records() {
   const auto read = count([](const Source& one) { return one.feeds_chart() && one.content == Content::fhir; });
   notes_.push_back(format_.say("Records summarised: {0}."_t, {std::to_string(read)}));
   if (sources_.line.empty()) sources_.line = notes_.back();
-  note("Letters or pictures not in this summary: {0}. Open them to read them."_t,
+  note("Letters or pictures that were not summarised: {0}. Open them to read them."_t,
        count([](const Source& one) { return one.is_left_out() && (one.content == Content::document || one.is_letter); }));
   note("Records left out because their authors withdrew them: {0}."_t,
        count([](const Source& one) { return one.status == RecordStatus::withdrawn; }));
@@ -530,7 +537,8 @@ std::map<std::size_t, Remark> ChartPresenter::remarks_on(const std::string& reco
 
 std::string ChartPresenter::empty_text(Section section) const {
   if (section != Section::allergies && section != Section::medicines && section != Section::problems) return {};
-  if (section == Section::allergies && !(unread_allergies_.empty() && unread_keywords_.empty()))
+  const bool is_loading = std::ranges::any_of(chart_.coverage.findings, is_awaited) || std::ranges::any_of(chart_.findings, is_awaited);
+  if (is_loading || (section == Section::allergies && !(unread_allergies_.empty() && unread_keywords_.empty())))
     return format_.say("Not known: some records are unread."_t);
   if (section == Section::allergies && is_allergy_mentioned_) {
     return format_.say("None is recorded as such, but other entries or letters mention an allergy."_t);

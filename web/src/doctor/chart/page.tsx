@@ -8,7 +8,7 @@ import { hospitalName, plainId } from "../../names.ts";
 import { Button, Loading, Troubles } from "../../parts/index.ts";
 import { Glance } from "../../records/glance.tsx";
 import { Warnings } from "../../records/line.tsx";
-import { ChartSources } from "../../records/sources.tsx";
+import { ChartSources, SourcesLine } from "../../records/sources.tsx";
 import { addressOf, type Path, scrollBack } from "../../route.ts";
 import { say, tell } from "../../words/chart.ts";
 import { Later } from "../later.tsx";
@@ -27,12 +27,26 @@ import { Timeline } from "./timeline.tsx";
 interface Input {
   scope: Scope;
   path: Path; // below the chart's address
-  news: ComponentChildren; // what is being fetched, or did not come
+  news: (loaded?: DoctorSummary) => ComponentChildren; // what is being fetched, or did not come; it gets no chart while that is loading
   retry?: ComponentChildren; // the button of an alert that advises to try again
   access: ComponentChildren; // the tab on the doctor's right to read
 }
 
 const tabs = ["summary", "results", "timeline", "all", "access"] as const;
+
+// A chart is loading from its first page until it has been asked for again after its last one.
+function useIsLoading(isFetching: boolean, again: () => Promise<void>): boolean {
+  const [isOutdated, setOutdated] = useState(isFetching);
+  useLayoutEffect(() => {
+    let isLatest = true;
+    if (isFetching) setOutdated(true);
+    else if (isOutdated) void again().then(() => isLatest && setOutdated(false));
+    return () => {
+      isLatest = false;
+    };
+  }, [isFetching, again]);
+  return isFetching || isOutdated;
+}
 
 export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news, retry, access }: Input) {
   const { report, error, again } = useReport("chart", { ...given.input, brief: true });
@@ -40,6 +54,7 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
   const { patient } = given;
   const { isBusy, isAsking, pages } = useReading("case" in given.input ? given.input.case : patient);
   const scope = { ...given, newRecords: useNewRecords(patient, chart, isBusy || !!pages), corrections: chart?.corrections };
+  const isLoading = useIsLoading(isBusy || !!pages || (!!isAsking && !!chart?.waiting), again);
   const { isKnown } = usePatient(patient);
   // Until the hospitals' first answer, an empty chart cannot tell whether one of them is down, or a consent is missing.
   const [asked, setAsked] = useState("");
@@ -69,12 +84,13 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
   return (
     <div class="page patient-chart" data-records={chart?.read}>
       <Banner of={chart} scope={scope} />
-      {chart && !isFirstListing && (
+      {chart && !isFirstListing && isLoading && <SourcesLine of={withoutAlert(chart)} />}
+      {chart && !isFirstListing && !isLoading && (
         <ChartSources of={chart} button={(action) => (action === "retry" ? retry : <AlertButton action={action} scope={scope} />)} />
       )}
       {chart && !isFirstListing && <NewRecords of={chart} scope={scope} />}
       <Troubles of={{ error }} />
-      {!isFirstListing && news}
+      {!isFirstListing && news(isLoading ? undefined : chart)}
       <div class="toolbar no-print">
         <ul class="tabs" aria-label={say("parts")}>
           {tabs.map((one) => (
@@ -106,6 +122,11 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
       </div>
     </div>
   );
+}
+
+// Nothing has failed while the missing records may still arrive, so the grey line says what the chart lacks.
+function withoutAlert({ sources }: DoctorSummary) {
+  return { sources: { ...sources, line: [sources.line, sources.alert?.text].filter(Boolean).join(" ") } };
 }
 
 function AlertButton({ action, scope }: { action: ChartAlert["action"]; scope: Scope }) {
