@@ -51,6 +51,22 @@ test("the strip says that no allergy was found, and gives a denial with its warn
   assert.match(glanceOf({ allergies: [denial] }), /No known allergy — Some records are unread/);
 });
 
+test("the strip has an allergy's labels, so a suspected one does not look confirmed", () => {
+  const suspected = line("Latex", { labels: ["unconfirmed"], tone: "warning", is_in_banner: true });
+  assert.match(glanceOf({ allergies: [suspected] }), /Allergies Latex unconfirmed/);
+});
+
+test("a printed chart counts the values that it leaves out", () => {
+  assert.match(drawChart(chart).text, /Earlier values not shown: 2/);
+});
+
+test("a record has the elements that no rule has worded only in a fold", () => {
+  const entries = [entry("Sodium", { value: "140 mmol/L", elements: [["category", "laboratory"]] })];
+  const { text } = drawRecord({ ...shown, view: { ...shown.view, sections: [{ key: "results", title: "Results", entries }] } });
+  assert.match(text, /140 mmol\/L.*Further details in this record$/);
+  assert.doesNotMatch(text, /category/);
+});
+
 test("only gaps are unfolded", () => {
   assert.doesNotMatch(drawChart(chart).text, /h1 answered/);
 });

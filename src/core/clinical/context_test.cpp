@@ -361,6 +361,8 @@ TEST(context, a_records_view_has_the_elements_that_no_rule_used) {
   const Resources specimen(resource("Specimen", "'collection':{'method':{'text':'from the drip arm'}}"));
   EXPECT_THAT(view_of(specimen, Formatter(Language::english), today).elements,
               ElementsAre(Fact{"Specimen", "collection method: from the drip arm"}));
+  const std::string note = resource("DocumentReference", "'docStatus':'final','author':[{'type':'Practitioner','display':'Dr Lee'}]");
+  EXPECT_THAT(viewed(note, "documents").at(0).elements, IsEmpty());
 }
 
 }  // namespace

@@ -5,7 +5,6 @@ import { Guard } from "../parts/index.ts";
 import { say } from "../words/records.ts";
 import { type Chart, type ChartSection, emptyTextOf, type Line, linesOf } from "./chart.ts";
 import { Labels } from "./line.tsx";
-import { OriginMark } from "./origin.tsx";
 import { UnreadAllergy, unreadAllergies } from "./unread.tsx";
 
 interface Group {
@@ -79,25 +78,14 @@ export function Glance({ of: chart, sourceAddress, reveal }: Input) {
   );
 }
 
-// A name is enough for most allergies. What may be a denial, or has its meaning in a note, is given as the whole sentence.
+// The name and labels are enough for most allergies. What may be a denial, or has its meaning in a note, is given as the whole sentence.
 function Allergy({ of: line }: { of: Line }) {
   const mayBeDenial = line.tone === "" || (line.tone !== "danger" && line.warnings.length > 0);
   if (mayBeDenial || line.notes.some((note) => line.text.includes(note))) return <bdi>{withPlainDates(line.text)}</bdi>;
   return (
     <>
       <bdi>{line.name}</bdi>
-      {line.from_patient && (
-        <>
-          {" "}
-          <OriginMark origin="patient" />
-        </>
-      )}
-      {line.tone === "danger" && (
-        <>
-          {" "}
-          <span class="label danger">{say("dangerous")}</span>
-        </>
-      )}
+      <Labels of={line} />
       <WarningMark of={line} />
     </>
   );

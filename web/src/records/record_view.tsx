@@ -17,7 +17,7 @@ export function RecordView({ of: shown, correctionAddress }: { of: Shown; correc
   const { facts, sections } = shown.view;
   const [showsNames, setShowsNames] = useState(false);
   const isRenamed = (entry: ViewEntry): boolean => !!entry.plain_name || entry.parts.some(isRenamed);
-  const further = [...(isForPatient() ? sections.flatMap(({ entries }) => entries.flatMap(elementsBelow)) : []), ...shown.view.elements];
+  const further = [...sections.flatMap(({ entries }) => entries.flatMap(elementsBelow)), ...shown.view.elements];
   return (
     <div class={showsNames ? "record with-names" : "record"}>
       <StatusNotice status={shown.status} statusText={shown.status_text} correctionAddress={correctionAddress} />
@@ -55,9 +55,8 @@ export function RecordView({ of: shown, correctionAddress }: { of: Shown; correc
   );
 }
 
-// The elements that no rule used have FHIR's names. A doctor sees them under their entry, and a patient in one fold.
+// The elements that no rule used have FHIR's names, which are not translated, so they are in one fold.
 const elementsOf = (entry: ViewEntry) => entry.elements.map(([label, value]) => `${label}: ${value}`).join(" · ");
-const hasElements = (entry: ViewEntry) => entry.elements.length > 0 && !isForPatient();
 
 function elementsBelow(entry: ViewEntry): [string, string][] {
   const below = entry.parts.flatMap(elementsBelow);
@@ -111,11 +110,6 @@ function EntryDetails({ of: entry, isResult }: { of: ViewEntry; isResult: boolea
   return (
     <Guard>
       <LineDetails of={entry} />
-      {hasElements(entry) && (
-        <p class="hint" dir="auto">
-          {elementsOf(entry)}
-        </p>
-      )}
       <Entries of={entry.parts} areResults={isResult} />
       {entry.attachments.map((file) => (
         <AttachmentView of={file} />
@@ -164,7 +158,7 @@ function Results({ of: results }: { of: readonly ViewEntry[] }) {
               </td>
             )}
           </tr>
-          {(hasDetails(result) || hasElements(result) || result.parts.length + result.attachments.length > 0) && (
+          {(hasDetails(result) || result.parts.length + result.attachments.length > 0) && (
             <tr>
               <td class="details" colSpan={hasRange ? 3 : 2}>
                 <EntryDetails of={result} isResult />

@@ -52,7 +52,6 @@ export const { say, tell, table } = wordsOf({
   may_be_more: ["There may be others.", "可能还有其他过敏。"],
   may_lack: ["This list may be incomplete. Unread records name: {names}", "此列表可能不全。未读取的病历中提到：{names}"],
   in_unread_records: ["Named in unread records (any may be an allergy)", "未读取的病历中提到（其中可能有过敏原）"],
-  dangerous: ["dangerous", "危险"],
   trend_of: ["Graph of {name} over time. The same values are listed below.", "{name} 随时间变化的曲线图，数值见下方。"],
   no_range: ["The records state no reference range.", "病历未注明参考范围。"],
   not_drawn: ["{n} {n|value is|values are} only in the table: text, undated, or not usable.", "有 {n} 个结果仅见于表格：文字结果、日期不详或不可用的结果。"],

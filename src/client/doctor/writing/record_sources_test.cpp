@@ -43,5 +43,14 @@ TEST(record_sources, are_of_one_patient_and_of_this_one) {
   EXPECT_EQ(judged({}, "Ann Lee").refusal.message, "");
 }
 
+TEST(record_sources, a_refusal_is_a_sentence_if_only_the_birth_date_is_known) {
+  const roles::MemoryTables tables;
+  ExpectedPatient patient;
+  patient.person.birth_date = "1961-05-14";
+  const std::vector<clinical::Person> subjects{{{"Bo Wang"}, "1980-01-02", {}, {}, {}}};
+  const std::string refusal = judge(roles::WriteSet(tables), patient, subjects, Language::english).refusal.message;
+  EXPECT_NE(refusal.find("this card belongs to an unnamed person, born 1961-05-14"), std::string::npos) << refusal;
+}
+
 }  // namespace
 }  // namespace caduceus

@@ -22,16 +22,21 @@ bool is_for_programs(const std::string& key) {
 
 // Says whether rules put all of an element into other words, or name what they do not understand of it.
 bool is_reworded_element(const std::string& path, const std::string& key) {
-  if (path.empty() && is_among(key, {"text", "status"})) return true;
+  if (path.empty() && is_among(key, {"text", "status", "docStatus"})) return true;
   if (is_among(path, {"", "component"}) && key.starts_with("value")) return true;
   return key.starts_with("dosage") ||
          is_among(key, {"subject", "patient", "encounter", "clinicalStatus", "verificationStatus", "intent", "doNotPerform",
                         "interpretation", "referenceRange", "result", "hasMember", "section", "note", "contentType"});
 }
 
+// A reference without an address has a name, and says of which type the named resource is.
+bool is_reference_value(const Value& value) {
+  return !value["reference"].raw().empty() || (!value["display"].raw().empty() && !value["type"].raw().empty());
+}
+
 // Says whether any_value() shows an object as one thing, such as a concept, a quantity or a reference.
 bool is_one_value(const Value& value) {
-  return !value["coding"].is_null() || !value["reference"].raw().empty() || value["value"].is_number() ||
+  return !value["coding"].is_null() || is_reference_value(value) || value["value"].is_number() ||
          (!value["system"].is_null() && !value["code"].raw().empty());
 }
 
@@ -59,7 +64,7 @@ std::string EntryReader::any_value(const Value& value) const {
     return format_.clauses(parts);
   }
   if (!value["currency"].is_null()) return shown_number(value["value"]) + " " + value["currency"].text();
-  if (!value["reference"].raw().empty()) return referenced_name(value);
+  if (is_reference_value(value)) return referenced_name(value);
   if (value["value"].is_number()) return shown_quantity(value);
   if (!value["coding"].is_null() || (!value["system"].is_null() && !value["code"].raw().empty())) return format_.name(value);
   if (value.members().size() == 1 && !value["text"].raw().empty()) return value["text"].text();

@@ -278,7 +278,8 @@ std::string age_of(const Formatter& format, const std::string& birth_date, Secon
 
 std::string described(const Formatter& format, const Person& person) {
   const std::string born = person.birth_date.empty() ? "" : format.say("born {0}"_t, {person.birth_date});
-  return format.list({person.name(), born, format.code(person.sex)});
+  const std::string details = format.list({born, format.code(person.sex)});
+  return format.list({first_of({person.name(), details.empty() ? "" : format.say("an unnamed person"_t)}), details});
 }
 
 }  // namespace caduceus::clinical
