@@ -123,7 +123,7 @@ wallet_unit(linked client
     records/record_content records/record_history restore/recovered_wallet restore/recovery account/replaced_keys session/wallet
     session/wallet_backup consent/patient_proposal sync/notification_settings
   browser/ connection family password_change folder gateways med_batches module shut_out system unicode words
-  host/fhir/ ips ips_profiles json_text narrative references
+  host/fhir/ ips ips_documents ips_profiles json_text narrative references
   client/patient/ records/patient_summary_document sharing/card_details consent/chosen_summary chart/export_all consent/patient_links
     sharing/health_link_commands
   browser/ current_reading export_archive fhir_definitions)

@@ -27,10 +27,10 @@ target_include_directories(valijson SYSTEM INTERFACE ${VALIJSON})
 caduceus_library(fhir
   HEADERS fhir/bundle.h fhir/bundle_reader.h fhir/file.h fhir/forms.h fhir/ips.h fhir/json_text.h fhir/references.h fhir/resource.h
           fhir/validate.h fhir/visits.h fhir/json_edit.h fhir/labels.h fhir/ips_profiles.h fhir/preconditions.h
-          fhir/narrative.h
+          fhir/narrative.h fhir/ips_documents.h
   SOURCES fhir/bundle.cpp fhir/bundle_reader.cpp fhir/file.cpp fhir/forms.cpp fhir/ips.cpp fhir/json_text.cpp fhir/references.cpp
           fhir/resource.cpp fhir/schema.S fhir/validate.cpp fhir/visits.cpp fhir/json_edit.cpp fhir/labels.cpp fhir/ips_profiles.cpp
-          fhir/narrative.cpp
+          fhir/narrative.cpp fhir/ips_documents.cpp
   USES base clinical files nlohmann_json::nlohmann_json
   PRIVATE_USES valijson)
 

@@ -145,6 +145,10 @@ function manifestWithMarkup(link) {
 }
 
 async function aDoctorOpensThePhonesLink(newPhone, wrong) {
+  const pdf = Buffer.from(`%PDF-1.4\n% ${'stored only at the hospital '.repeat(40_000)}\n%%EOF\n`);
+  await write(tab.card, 'note', '--title', 'Ward round', '--text', `Walks without help. ${markup}`);
+  await write(tab.card, 'write', net.file('Echo.pdf', pdf), net.file('Long scan.pdf', Buffer.concat([pdf, pdf, pdf])));
+  await seesRecords(tab, 'Ward round', 'Echo', 'Long scan');
   await tab.to('Sharing');
   await tab.follow('A doctor who does not use Caduceus');
   await tab.press('Show the summary');
@@ -152,6 +156,7 @@ async function aDoctorOpensThePhonesLink(newPhone, wrong) {
   await tab.fill('Who is it for?', 'Seaview Clinic');
   await look(tab, 'new-link');
   await tab.confirm('Create the link');
+  await tab.sees(/(not included|未包含在内).*Long scan/);
   await tab.unfold('Show the passcode');
   await look(tab, 'link');
   const link = { url: (await tab.lastCall('health-link create')).report.url, passcode: await tab.page.innerText('.passcode') };
@@ -172,6 +177,10 @@ async function aDoctorOpensThePhonesLink(newPhone, wrong) {
   await look(reader, 'viewer-passcode');
   await open(link.passcode);
   await reader.sees('Warfarin');
+  await reader.sees(`Walks without help. ${markup}`);
+  const saved = await reader.saves(() => reader.page.getByRole('button', { name: /Echo\.pdf/ }).click());
+  assert.deepEqual([saved.name, sha256(readFileSync(saved.path))], ['Echo.pdf', sha256(pdf)]);
+  assert.match(await reader.page.locator('section', { hasText: 'Long scan' }).innerText(), /^(Not in this summary|未纳入本摘要)/);
   await look(reader, 'viewer');
   assert.doesNotMatch(await reader.page.innerText('main'), /HIV|newer records/);
   assert.ok(!net.seen.some((one) => `${one.url}${one.body}`.includes(viewerOf(link).shl.key)));

@@ -26,6 +26,7 @@ export const fixedFaults: Record<string, string> = {
   'A secret that comes after the consent is kept before and after the answer about other hospitals.': `join; addHospital at=h2 how=desk;
     careTeam to=h1; feed at=h2 via=put kind=problem label=sensitive; mention at=h1; answerAboutHospitals others=told; mention at=h1;
     feed at=h1 via=put kind=medicine label=none`,
+  'A link has the text of a note that was ticked for it.': 'join; write by=staff-h1 kind=note label=none; link add=2',
   'A summary does not have the stop of a medicine that it withholds.':
     'join; feed via=hl7 kind=medicine; feed via=put kind=allergy label=none; hide fact=2; feedStop; printSummary',
   'A consent for existing records learns of a stop at another hospital, while the app is closed.': `join; addHospital at=h2 how=desk;
@@ -112,6 +113,8 @@ export const fixedFaults: Record<string, string> = {
     'join; upload; firstCard; emergency by=staff-h4; withdrawUpload; restoreAccess',
 
   // Quotas and reports
+  'A report without words is refused, and the emergency can still be reported.':
+    'join; firstCard; emergency by=staff-h4; report words=blank; report words=text',
   'Failed fingers do not lock out the right card.': `join; firstCard; enrolScan; wrongScan by=locum-h1 times=11;
     emergency by=staff-h1 with=card; emergency by=locum-h1 with=card`,
   'A reported doctor and their colleague read and write nothing more, and only the colleague can unlock again.': `join at=h3; firstCard;

@@ -48,16 +48,4 @@ export const knownFaults: KnownFault[] = [
     patterns: { 'reason missing': about(({ role }) => role === 'withdrawal') },
     example: 'join; write by=staff-h1 kind=allergy label=none; consent to=staff-h2 follows=yes; withdraw',
   },
-  {
-    id: 'copy-lacks-document',
-    what: 'A link or a summary lacks the documents that were ticked for it.',
-    patterns: { missing: about(({ fact }, { reader }) => reader === 'outsider' && (fact.kind === 'note' || fact.kind === 'upload')) },
-    example: 'join; write by=staff-h1 kind=note label=none; link add=2',
-  },
-  {
-    id: 'blank-report',
-    what: 'A report without words is sent, and uses up the one report.',
-    patterns: { accepted: after('report', /without words/) },
-    example: 'join; firstCard; emergency by=staff-h4; report words=blank',
-  },
 ];

@@ -6,7 +6,9 @@
 
 #include "core/base/bounded_json.h"
 #include "core/base/shown_text.h"
+#include "core/clinical/text/base64.h"
 #include "host/fhir/bundle.h"
+#include "host/fhir/ips_documents.h"
 #include "host/fhir/ips_profiles.h"
 #include "host/fhir/json_text.h"
 #include "host/fhir/validate.h"
@@ -117,7 +119,8 @@ const clinical::Entry* subject_entry(const clinical::Chart& chart) {
 
 class Document {
  public:
-  Document(const IpsInput& input, Rng& rng) : input_(input), presenter_(input.chart), rng_(rng), copies_(input.bundle, rng) {
+  Document(const IpsInput& input, const clinical::ChartPresenter& presenter, Rng& rng)
+      : input_(input), presenter_(presenter), rng_(rng), copies_(input.bundle, rng) {
     copies_.name_patient(input.chart.patient);
     const clinical::Entry* const patient = subject_entry(input.chart);
     // The front desk may have withdrawn the death that the resource states.
@@ -125,23 +128,40 @@ class Document {
       copies_.take_patient(patient->source, patient->position);
   }
 
-  Ips finish() && {
+  Ips finish(const std::vector<IpsDocument>& documents) && {
     for (const IpsSection& section : ips_sections) add_section(section);
-    std::vector<std::string> others;
-    for (const clinical::Source& one : input_.chart.sources) {
-      if (one.is_left_out())
-        others.push_back(clinical::joined({one.date, one.title, "(" + clinical::first_of({one.hospital_name, one.name}) + ")"}, " "));
+    clinical::Texts lacking, carried;
+    Json references = Json::array();
+    for (const IpsDocument& one : documents) {
+      (one.is_carried ? carried : lacking).push_back(one.description);
+      if (one.is_carried) references.push_back({{"reference", carried_.emplace_back(new_uuid(rng_), &one).first}});
     }
-    if (!others.empty()) {
-      Json section{{"title", presenter_.format().say("Not in this summary, and to be read by themselves"_t)},
-                   {"code", coded("http://loinc.org", "77599-9", "Additional documentation")}};
-      section["text"] = narrative_of(others, "");
-      sections_.push_back(std::move(section));
-    }
-    return {text(), std::move(in_words_)};
+    add_document_section("Not in this summary, and to be read by themselves"_t, lacking);
+    add_document_section("Attached documents"_t, carried);
+    if (!carried.empty()) sections_.back()["entry"] = std::move(references);
+    return {text(), std::move(in_words_), std::move(lacking)};
   }
 
  private:
+  void add_document_section(Wording title, const clinical::Texts& lines) {
+    if (lines.empty()) return;
+    sections_.push_back({{"title", presenter_.format().say(title)},
+                         {"code", coded("http://loinc.org", "77599-9", "Additional documentation")},
+                         {"text", narrative_of(lines, "")}});
+  }
+
+  [[nodiscard]] Json document_reference(const IpsDocument& one, const std::string& patient_url) const {
+    const Json patient{{"reference", patient_url}};
+    const Json attachment{{"contentType", one.media_type}, {"data", to_base64(as_bytes(one.bytes))}, {"title", one.title}};
+    Json made{{"resourceType", "DocumentReference"},
+              {"status", one.is_current ? "current" : "superseded"},
+              {"subject", patient},
+              {"description", one_line(one.description)},
+              {"content", Json::array({{{"attachment", attachment}}})}};
+    if (input_.chart.sources[one.source].origin == clinical::RecordOrigin::patient) made["author"] = Json::array({patient});
+    return made;
+  }
+
   [[nodiscard]] IpsRecord record_behind(std::size_t source) const {
     IpsRecord from = input_.record(source);
     if (input_.chart.sources[source].origin == clinical::RecordOrigin::patient) from.doctor = presenter_.format().say("Patient"_t);
@@ -188,7 +208,9 @@ class Document {
       const IpsRecord from = record_behind(entry.source);
       const std::string when = presenter_.when_of(entry);
       const std::string where = clinical::first_of({input_.chart.sources[entry.source].hospital_name, from.name});
-      said.push_back(presenter_.shown(line).text + " (" + when + "; " + clinical::joined({from.doctor, where}, ", ") + ")");
+      const std::string range = entry.range.empty() ? "" : presenter_.format().labelled(presenter_.format().say("Range"_t), entry.range);
+      const std::string about = clinical::joined({range, when, clinical::joined({from.doctor, where}, ", ")}, "; ");
+      said.push_back(presenter_.shown(line).text + " (" + about + ")");
       if (kind.code.empty() || !is_safe_as_resource(entry)) continue;
       if (!refer_to(entry, references)) in_words_.push_back(&entry);
       // A second dose, a stop or another blood group is a resource of its own.
@@ -250,8 +272,14 @@ class Document {
                               .dump();
     std::map<std::size_t, std::vector<std::string>> by_source;
     for (const ResourceCopies::Copy& one : copies) {
-      entries += R"(,{"fullUrl":")" + one.full_url + R"(","resource":)" + one.text + "}";
+      // A file that is carried as a document is not there a second time, and one that is not carried is not there at all.
+      const std::string resource = input_.most_bytes > 0 ? without_attached_data(one.text) : one.text;
+      entries += R"(,{"fullUrl":")" + one.full_url + R"(","resource":)" + resource + "}";
       if (one.source) by_source[*one.source].push_back(one.full_url);
+    }
+    for (const auto& [url, one] : carried_) {
+      entries += "," + entry_of(url, document_reference(*one, copies.front().full_url)).dump();
+      by_source[one->source].push_back(url);
     }
     const Json name{{"name", "Caduceus"}, {"type", "user-friendly-name"}};
     entries += "," + entry_of(device, {{"resourceType", "Device"}, {"deviceName", Json::array({name})}}).dump();
@@ -262,11 +290,12 @@ class Document {
   }
 
   const IpsInput& input_;
-  clinical::ChartPresenter presenter_;
+  const clinical::ChartPresenter& presenter_;
   Rng& rng_;
   ResourceCopies copies_;
   Json sections_ = Json::array();
   std::vector<const clinical::Entry*> in_words_;
+  std::vector<std::pair<std::string, const IpsDocument*>> carried_;  // with their fullUrls
 };
 
 }  // namespace
@@ -377,6 +406,13 @@ std::vector<ResourceCopies::Copy> ResourceCopies::finish() && {
   return copies;
 }
 
-Ips ips_of(const IpsInput& input, Rng& rng) { return Document(input, rng).finish(); }
+Ips ips_of(const IpsInput& input, Rng& rng) {
+  const clinical::ChartPresenter presenter(input.chart);
+  std::vector<IpsDocument> documents = ips_documents(input, presenter);
+  Ips without_documents = Document(input, presenter, rng).finish(documents);
+  if (documents.empty() || without_documents.text.size() >= input.most_bytes) return without_documents;
+  load_ips_documents(input, input.most_bytes - without_documents.text.size(), documents);
+  return Document(input, presenter, rng).finish(documents);
+}
 
 }  // namespace caduceus::fhir

@@ -81,6 +81,8 @@ struct IpsRecord {
   std::string doctor;    // who wrote it
   std::string hospital;  // that keeps it
   std::string written;   // as R4 writes an instant
+  std::string media_type{};
+  std::uint64_t size = 0;
 };
 
 struct IpsInput {
@@ -88,12 +90,17 @@ struct IpsInput {
   std::function<std::string(std::size_t source)> bundle;  // a record's FHIR, as JSON
   std::function<IpsRecord(std::size_t source)> record;
   std::string made;  // as R4 writes an instant
+  // The IPS carries the records' documents as long as it stays below this size. With 0 it only names them, and needs neither function.
+  std::size_t most_bytes = 0;
+  std::function<std::string(std::size_t source)> file{};  // the bytes of a record that is a file; empty if they are not available
+  std::function<std::string(std::string_view title, std::string_view media_type)> file_name{};  // one that is safe to save
 };
 
 struct Ips {
   std::string text;  // R4's schema takes it
   // Entries of the chart that are in it in words alone, since the schema refuses their resources.
   std::vector<const clinical::Entry*> in_words;
+  clinical::Texts lacking{};  // describes each record or document that it only names
 };
 
 // The document is in the chart's language. REQUIRES: the chart was made of these records.

@@ -67,6 +67,13 @@ void rename_references(ExactTree& tree, const Renamed& renamed, bool may_be_refe
   if (!tree.contains("display") && !tree.contains("identifier")) set_exact_string(tree, "display", reference);
 }
 
+void remove_attached_data(ExactTree& tree) {
+  if (!tree.is_structured()) return;
+  for (ExactTree& one : tree) remove_attached_data(one);
+  // The data of a SampledData are a measurement.
+  if (tree.is_object() && !tree.contains("dimensions") && tree.erase("data") > 0) tree["_data"] = unknown_element();
+}
+
 // Finds "value" as valueQuantity or _valueString, too.
 bool has_element(const ExactTree& resource, const std::string& name) {
   for (auto one = resource.begin(); one != resource.end(); ++one) {
@@ -194,6 +201,12 @@ std::string ucum_code(std::string_view unit) {
     code.append(term).append(at <= unit.size() ? "/" : "");
   }
   return code;
+}
+
+std::string without_attached_data(std::string_view resource) {
+  ExactTree tree = exact_tree(resource);
+  remove_attached_data(tree);
+  return exact_text(tree);
 }
 
 std::string ips_resource(std::string_view resource, const std::string& id, const std::string& patient, const Renamed& renamed) {

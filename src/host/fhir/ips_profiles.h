@@ -11,6 +11,9 @@ namespace caduceus::fhir {
 [[nodiscard]] std::string ips_resource(std::string_view resource, const std::string& id, const std::string& patient,
                                        const Renamed& renamed);
 
+// Returns the resource without the data of its attachments.
+[[nodiscard]] std::string without_attached_data(std::string_view resource);
+
 // Returns the UCUM code of a unit as laboratories write it. It is empty unless the unit has only one reading.
 [[nodiscard]] std::string ucum_code(std::string_view unit);
 

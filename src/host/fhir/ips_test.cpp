@@ -1,5 +1,8 @@
 #include "host/fhir/ips.h"
 
+#include <gmock/gmock.h>
+
+#include "core/clinical/text/base64.h"
 #include "host/fhir/ips_profiles.h"
 #include "host/fhir/validate.h"
 #include "test/fhir/test_bundles.h"
@@ -11,21 +14,35 @@ using nlohmann::json;
 
 // A document made of records, each a list of resources, the newest first.
 struct IpsTest : testing::Test {
-  Ips make(const std::vector<std::string>& bundles, const std::vector<std::string>& others = {}) {
+  struct FileRecord {
+    std::string title, media_type{}, bytes{};
+    clinical::RecordOrigin origin = clinical::RecordOrigin::doctor;
+    clinical::RecordStatus status = clinical::RecordStatus::current;
+  };
+
+  Ips make(const std::vector<std::string>& bundles, const std::vector<FileRecord>& files = {}, std::size_t most_bytes = 0) {
     clinical::ChartInput records{{}, [&](std::size_t i) { return bundles[i]; }, {}, Language::english, *seconds_of("2026-12-21")};
     for (std::size_t i = 0; i < bundles.size(); ++i) {
       const std::string hospital = "h" + std::to_string(i + 1);
       records.sources.push_back({hospital + ":1.1", hospital, "", "", *seconds_of("2026-11-30"), i});
     }
-    for (const std::string& title : others)
-      records.sources.push_back({"h1:1.2", "h1", title, "2026-11-30", 0, 0, clinical::Content::document});
+    for (const FileRecord& file : files) {
+      records.sources.push_back({"h1:1.2", "h1", file.title, "2026-11-30", 0, 0, clinical::Content::document, file.status});
+      records.sources.back().origin = file.origin;
+    }
     chart = clinical::chart_of(records);
-    const IpsInput input{chart, [&](std::size_t i) { return bundles[i]; },
-                         [](std::size_t i) {
+    const IpsInput input{chart,
+                         [&](std::size_t i) { return bundles[i]; },
+                         [&](std::size_t i) {
                            const std::string n = std::to_string(i + 1);
-                           return IpsRecord{"h" + n + ":1.1", "dr-" + n, "h" + n, "2026-11-30T12:11:00Z"};
+                           const FileRecord file = i < bundles.size() ? FileRecord{} : files[i - bundles.size()];
+                           return IpsRecord{"h" + n + ":1.1",       "dr-" + n,       "h" + n,
+                                            "2026-11-30T12:11:00Z", file.media_type, file.bytes.size()};
                          },
-                         "2026-12-21T08:00:00Z"};
+                         "2026-12-21T08:00:00Z",
+                         most_bytes,
+                         [&](std::size_t i) { return files[i - bundles.size()].bytes; },
+                         [](std::string_view title, std::string_view /*media_type*/) { return std::string(title); }};
     Ips made = ips_of(input, rng);
     const auto valid = parse_resource(made.text);
     EXPECT_TRUE(valid) << valid.error().to_json() << made.text;
@@ -57,6 +74,18 @@ struct IpsTest : testing::Test {
     }
     return nullptr;
   }
+  // Returns the media type and content of each attached document, by its description.
+  static std::map<std::string, std::string> attached(const Ips& made) {
+    std::map<std::string, std::string> all;
+    const json last = entries(made)[0]["resource"]["section"].back();
+    for (const json& reference : last.value("entry", json::array())) {
+      const json document = referenced_in(made, reference);
+      const Bytes bytes = from_base64(text_at(document, "/content/0/attachment/data")).value();
+      all[text_at(document, "/description")] = text_at(document, "/content/0/attachment/contentType") + " " + std::string(as_text(bytes));
+    }
+    return all;
+  }
+  static constexpr std::size_t room = 100'000;
   SeededRng rng{7};
   clinical::Chart chart;
 };
@@ -93,7 +122,7 @@ TEST_F(IpsTest, the_heading_says_what_the_chart_lacks) {
 }
 
 TEST_F(IpsTest, says_of_an_empty_list_that_nothing_was_found) {
-  const Ips made = make({}, {"wound.png <script>"});
+  const Ips made = make({}, {FileRecord{"wound.png <script>"}});
   EXPECT_EQ(types_in(made), (std::vector<std::string>{"Composition", "Patient", "Device"}));
   for (const char* required : {"48765-2", "10160-0", "11450-4"}) {
     EXPECT_EQ(section(made, required)["emptyReason"]["coding"][0]["code"], "unavailable");
@@ -104,6 +133,72 @@ TEST_F(IpsTest, says_of_an_empty_list_that_nothing_was_found) {
   for (const char* other : {"11369-6", "30954-2", "47519-4"}) EXPECT_TRUE(section(made, other).is_null());
   EXPECT_EQ(section(made, "77599-9")["text"]["div"],
             R"(<div xmlns="http://www.w3.org/1999/xhtml"><ul><li>2026-11-30 wound.png &lt;script&gt; (h1:1.2)</li></ul></div>)");
+}
+
+std::string letter_with(const std::string& title, const std::string& attachment, const std::string& status = "current") {
+  return R"({"resourceType":"DocumentReference","subject":{"reference":"Patient/p"},"date":"2026-11-02T09:00:00Z","status":")" + status +
+         R"(","description":")" + title + R"(","content":[{"attachment":{)" + attachment + "}}]}";
+}
+std::string typed_data(const std::string& media_type, const std::string& bytes) {
+  return R"("contentType":")" + media_type + R"(","data":")" + to_base64(as_bytes(bytes)) + "\"";
+}
+
+TEST_F(IpsTest, carries_notes_letters_and_files_and_marks_those_of_the_patient) {
+  const std::string letter =
+      R"({"resourceType":"Composition","status":"final","title":"Discharge","date":"2026-11-03","section":[{"title":"Plan","text":{"div":"<p>Rest</p>"}}]})";
+  const std::vector bundles{bundle_of({patient, letter_with("Ward round", typed_data("text/plain", "Doing well"))}), bundle_of({letter})};
+  const std::vector<FileRecord> files{{"Old scan", "application/pdf", "%PDF-1.4", clinical::RecordOrigin::patient}};
+  const Ips made = make(bundles, files, room);
+  using testing::EndsWith, testing::Pair;
+  EXPECT_THAT(attached(made), testing::ElementsAre(Pair(EndsWith("Ward round (dr-1, h1:1.1)"), "text/plain; charset=utf-8 Doing well"),
+                                                   Pair("2026-11-03 Discharge (dr-2, h2:1.1)", "text/plain; charset=utf-8 Plan\nRest\n\n"),
+                                                   Pair("2026-11-30 Old scan (provided by the patient)", "application/pdf %PDF-1.4")));
+  EXPECT_TRUE(made.lacking.empty());
+  const Ips named = make(bundles, files);
+  EXPECT_EQ(named.lacking, clinical::Texts{"2026-11-30 Old scan (provided by the patient)"});
+  EXPECT_EQ(std::ranges::count(types_in(named), "DocumentReference"), 0);
+}
+
+TEST_F(IpsTest, carries_no_document_that_a_viewer_could_run) {
+  const std::string page = "<p>Rest</p><script>run()</script>";
+  const Ips made = make(
+      {},
+      {{"a", "Text/HTML", page}, {"b", "image/svg+xml", "<svg/>"}, {"c", "text/xml", "<a/>"}, {"d", "application/rtf", "{\\rtf1 Rest}"}},
+      room);
+  using testing::_, testing::Pair;
+  EXPECT_THAT(attached(made), testing::ElementsAre(Pair(_, "text/plain; charset=utf-8 Rest"), Pair(_, "application/octet-stream <svg/>"),
+                                                   Pair(_, "application/octet-stream <a/>"), Pair(_, "text/plain; charset=utf-8 Rest")));
+}
+
+TEST_F(IpsTest, carries_no_document_that_was_taken_back) {
+  const std::string binary = R"({"resourceType":"Binary","id":"b",)" + typed_data("text/plain", "Of a stranger") + "}";
+  const Ips made =
+      make({bundle_of({patient, binary, letter_with("Wrong", R"("url":"Binary/b")", "entered-in-error")})},
+           {{"Withdrawn", "text/plain", "A mistake", clinical::RecordOrigin::doctor, clinical::RecordStatus::withdrawn}}, room);
+  EXPECT_EQ(made.text.find(R"("data")"), std::string::npos) << made.text;
+}
+
+TEST_F(IpsTest, names_the_documents_for_which_it_has_no_room) {
+  const std::string report =
+      R"({"resourceType":"DiagnosticReport","status":"final","code":{"text":"Echo"},"subject":{"reference":"Patient/p"},"presentedForm":[{)" +
+      typed_data("application/pdf", std::string(room, 'e')) + "}]}";
+  const Ips made = make({bundle_of({patient, report})},
+                        {{"Large", "image/png", std::string(room / 2, 'l')},
+                         {"Small", "image/png", std::string(room / 3, 's')},
+                         {"Not available", "image/png", ""}},
+                        room);
+  using testing::HasSubstr;
+  EXPECT_LE(made.text.size(), room);
+  EXPECT_THAT(attached(made), testing::ElementsAre(testing::Key(HasSubstr("Small"))));
+  EXPECT_THAT(made.lacking, testing::ElementsAre(HasSubstr("Echo"), HasSubstr("Large"), HasSubstr("Not available")));
+  EXPECT_THAT(text_at(section(made, "77599-9"), "/text/div"), HasSubstr("Large"));
+}
+
+TEST_F(IpsTest, a_result_keeps_its_range_in_words) {
+  const std::string result =
+      R"({"resourceType":"Observation","status":"final","code":{"text":"Potassium"},"valueQuantity":{"value":4.1,"unit":"mmol/L"},)" R"("referenceRange":[{"low":{"value":3.5,"unit":"mmol/L"},"high":{"value":5.1,"unit":"mmol/L"}}]})";
+  EXPECT_THAT(text_at(section(make({bundle_of({patient, result})}), "30954-2"), "/text/div"),
+              testing::HasSubstr("4.1 mmol/L (Range: 3.5–5.1 mmol/L; "));
 }
 
 TEST_F(IpsTest, a_resource_comes_with_what_it_refers_to_and_keeps_its_digits) {

@@ -78,8 +78,12 @@ function Preview({ choice }: { choice: { records: string; "without-updates": boo
   const { report, error, needsNetwork } = useChart(choice);
   const name = useOwnName();
   const [isLinking, setLinking] = useState(false);
+  const [troubles, setTroubles] = useState<string[]>([]);
   const saveFile = async () => {
-    const { inline_ips: text = "" } = (await call("summary", { ...choice, "inline-ips": true, offline: !needsNetwork })).report;
+    // A large file is stored only at its hospital.
+    const made = await call("summary", { ...choice, "inline-ips": true, offline: report?.left_out.length === 0 && !needsNetwork });
+    setTroubles(made.troubles);
+    const text = made.report.inline_ips ?? "";
     save(new Blob([text], { type: "application/fhir+json" }), `${new Date().toLocaleDateString("sv")} ${sayPatient("summary_title")}.json`);
   };
   return (
@@ -100,7 +104,10 @@ function Preview({ choice }: { choice: { records: string; "without-updates": boo
               {say("ips_save")}
             </Button>
           </div>
-          <p class="hint no-print">{say("ips_why")}</p>
+          <div class="no-print">
+            <Troubles of={{ troubles }} />
+            <p class="hint">{say("ips_why")}</p>
+          </div>
           {!report.patient.name && <OwnNameField />}
           <div class="chosen-summary">
             <ChartView

@@ -4,6 +4,7 @@ import { render } from "preact";
 import { useState } from "preact/hooks";
 import { formatTime } from "../format.ts";
 import { Button, Form, Notice, Page, TextField } from "../parts/index.ts";
+import { AttachmentView } from "../records/attachment_view.tsx";
 import { save } from "../save.ts";
 import { say as sayCommon } from "../words/common.ts";
 import { language, locale, onLanguage, setLanguage } from "../words/language.ts";
@@ -62,10 +63,16 @@ function SummaryView({ of: summary }: { of: Summary }) {
         {notes.join(" ")}
       </p>
       {!summary.language.startsWith(language()) && <p class="hint">{say("untranslated")}</p>}
-      {summary.sections.map(({ title, lines }) => (
+      {summary.sections.map(({ title, lines, documents }) => (
         <section key={title} class="card" lang={summary.language}>
           <h2>{title}</h2>
-          <ul>{items(ownLines(lines))}</ul>
+          {documents.length === 0 && <ul>{items(ownLines(lines))}</ul>}
+          {documents.map(({ description, file }, i) => (
+            <article key={i}>
+              <h3 dir="auto">{description}</h3>
+              <AttachmentView of={file} />
+            </article>
+          ))}
         </section>
       ))}
       <p>{say("unverified")}</p>

@@ -1,4 +1,5 @@
 // Reads a SMART Health Link of this gateway, and decrypts its summary. The key never leaves the browser.
+import type { Attachment } from "../records/chart.ts";
 import { say } from "../words/viewer.ts";
 
 export interface Link {
@@ -11,11 +12,20 @@ export interface Summary {
   hasNewerRecords: boolean;
   language: string;
   heading: string[];
-  sections: { title: string; lines: string[] }[];
+  sections: { title: string; lines: string[]; documents: CarriedDocument[] }[];
+}
+interface CarriedDocument {
+  description: string;
+  file: Attachment;
+}
+interface BundleEntry {
+  fullUrl: string;
+  resource: { description?: string; content?: { attachment: { title?: string; contentType?: string; data?: string } }[] };
 }
 interface Narrated {
   title: string;
   text: { div: string };
+  entry?: { reference: string }[];
 }
 
 const bytesOf = (text: string) => Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (one) => one.charCodeAt(0));
@@ -46,6 +56,20 @@ function linesOf({ text }: Narrated): string[] {
   return lines.map((line) => line.replace(/&\w+;/g, (entity) => entities[entity] ?? entity));
 }
 
+// Anybody who has a wallet can make a link, so the viewer does not rely on the name that a link gives to a file.
+const safeEnding = /\.(pdf|png|jpe?g|gif|webp|heic|tiff?|dcm|txt|docx|xlsx|odt|zip|mp3|mp4)$/i;
+
+// Returns the files that a section refers to.
+export function documentsIn(section: Pick<Narrated, "entry">, entries: readonly BundleEntry[]): CarriedDocument[] {
+  const wanted = new Set(section.entry?.map((one) => one.reference));
+  return entries.flatMap(({ fullUrl, resource: { description, content } }) => {
+    const { title = "", contentType, data } = content?.[0]?.attachment ?? {};
+    if (!wanted.has(fullUrl) || !data) return [];
+    const name = safeEnding.test(title) ? String(title) : `${title}.bin`;
+    return { description: String(description), file: { title: name, type: String(contentType), data: String(data), file_name: name } };
+  });
+}
+
 export async function openLink({ url, key }: Link, recipient: string, passcode: string): Promise<Summary> {
   const request = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ recipient, passcode }) };
   const response = await fetch(url, request).catch(() => undefined);
@@ -55,8 +79,13 @@ export async function openLink({ url, key }: Link, recipient: string, passcode: 
   if (!response?.ok || !body) throw new Error(say("unavailable"));
   try {
     const json = await decrypt(body.files[0].embedded, key);
-    const composition: Narrated & { date: string; language: string; section: Narrated[] } = JSON.parse(json).entry[0].resource;
-    const sections = composition.section.map((one) => ({ title: String(one.title), lines: linesOf(one) }));
+    const { entry } = JSON.parse(json);
+    const composition: Narrated & { date: string; language: string; section: Narrated[] } = entry[0].resource;
+    const sections = composition.section.map((one) => ({
+      title: String(one.title),
+      lines: linesOf(one),
+      documents: documentsIn(one, entry),
+    }));
     return {
       json,
       made: Date.parse(composition.date) || 0,

@@ -73,9 +73,13 @@ Result<Reported<OwnChart>> summary(Wallet& wallet, const SummaryInput& input) {
   say_chart(presenter, report);
   if (!pat::vault_of(step))
     report.say(wallet.say("Emergency access is not set up: if you are unconscious, no doctor can find your records."_t));
-  if (input.has_inline_ips) report.output.inline_ips = summary_ips(wallet, *found, report.troubles);
+  constexpr std::size_t longest_chosen_ips = 32U << 20U;  // A phone holds several copies of it in memory.
+  const auto ips = [&] {
+    return summary_ips(wallet, *found, report.troubles, input.is_chosen() ? longest_chosen_ips : 0, input.is_offline);
+  };
+  if (input.has_inline_ips) report.output.inline_ips = ips();
   if (!input.ips.empty()) {
-    TRY_VOID(write_durably(input.ips, as_bytes(summary_ips(wallet, *found, report.troubles)), IfExists::fail));
+    TRY_VOID(write_durably(input.ips, as_bytes(ips()), IfExists::fail));
     report.say(wallet.say("file"_t), input.ips.string());
     report.output.ips = input.ips.string();
     if (!input.is_chosen()) warn_of_sensitive_records(wallet, *found, report.troubles);

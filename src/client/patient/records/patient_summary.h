@@ -40,8 +40,9 @@ struct PatientSummary {
 [[nodiscard]] PatientSummary for_choosing(const roles::WriteSet& step, PatientSummary summary);
 
 // Returns HL7's International Patient Summary (host/fhir/ips.h), for doctors outside the network. Each entry that it has only
-// in words is a trouble.
-[[nodiscard]] std::string summary_ips(Wallet& wallet, const PatientSummary& summary, std::vector<Message>& troubles);
+// in words is a trouble. With `most_bytes` it carries the records' documents up to that size, and a trouble names the others.
+[[nodiscard]] std::string summary_ips(Wallet& wallet, const PatientSummary& summary, std::vector<Message>& troubles,
+                                      std::size_t most_bytes = 0, bool is_offline = false);
 
 // Under this name a page gets the document as it is now. It lies in no file.
 inline constexpr std::string_view summary_document = "summary";

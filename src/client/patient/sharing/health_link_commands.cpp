@@ -6,6 +6,7 @@
 #include "client/patient/sync/patient_sync.h"
 #include "core/base/shown_text.h"
 #include "core/clinical/text/base64.h"
+#include "core/crypto/primitives/aead.h"
 #include "core/roles/patient/session/own_standings.h"
 #include "core/roles/records/desk_notice.h"
 #include "host/runtime/endpoints_file.h"
@@ -110,7 +111,7 @@ Result<Reported<HealthLinkRow>> create_health_link(Wallet& wallet, const CreateL
   report.troubles = look_first(wallet, false).troubles;
   TRY(const auto summary, chosen_summary(wallet, input.choice, fetch_long_records(wallet, report.troubles), report.troubles));
   const SecretKey key(wallet.rng().bytes<32>());
-  const std::string document = summary_ips(wallet, *summary, report.troubles);
+  const std::string document = summary_ips(wallet, *summary, report.troubles, roles::longest_link_file - aead_nonce_size - aead_tag_size);
   const Bytes sealed = seal(key, as_bytes(roles::link_file_header()), as_bytes(document), wallet.rng());
   if (sealed.size() > roles::longest_link_file || summary->records.size() > pat::OwnLink::most_records)
     return failure("This summary is too large for a link. Choose fewer records, or download it."_t);
