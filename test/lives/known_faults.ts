@@ -1,7 +1,7 @@
 // The one list of faults that the lives meet and that are not fixed yet. Whoever fixes a fault deletes its entry.
 // An entry recognises its fault as narrowly as it can, so that it hides no other. Its example has to go on failing (--examples).
 import type { Step } from './steps.ts';
-import type { MedicalRecord, Truth } from './truth.ts';
+import type { Truth } from './truth.ts';
 import type { Rule, Violation } from './violation.ts';
 
 /** A violation, with the step after which it appeared and all steps up to that one. */
@@ -22,30 +22,4 @@ export interface KnownFault {
   example: string;
 }
 
-type Pattern = (sighting: Sighting) => unknown;
-
-/** A pattern for violations that concern a record. */
-const about =
-  (fits: (record: MedicalRecord, sighting: Sighting) => unknown): Pattern =>
-  (sighting) =>
-    sighting.record && fits(sighting.record, sighting);
-const after =
-  (event: string, words = /./): Pattern =>
-  ({ step, what }) =>
-    step.event === event && words.test(what);
-
-export const knownFaults: KnownFault[] = [
-  // The apps
-  {
-    id: 'copy-lacks-document',
-    what: 'A link or a summary lacks the documents that were ticked for it.',
-    patterns: { missing: about(({ fact }, { reader }) => reader === 'outsider' && (fact.kind === 'note' || fact.kind === 'upload')) },
-    example: 'join; write by=staff-h1 kind=note label=none; link add=2',
-  },
-  {
-    id: 'blank-report',
-    what: 'A report without words is sent, and uses up the one report.',
-    patterns: { accepted: after('report', /without words/) },
-    example: 'join; firstCard; emergency by=staff-h4; report words=blank',
-  },
-];
+export const knownFaults: KnownFault[] = [];
