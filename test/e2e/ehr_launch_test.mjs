@@ -76,6 +76,27 @@ async function showsOnly(person, folder, allergy, other) {
   assert.equal(await person.page.getByText(other).count(), 0);
 }
 
+// Enter is pressed before the answer is there, as a barcode reader does.
+async function searchingTheList(doctor) {
+  const enter = async (text) => {
+    await doctor.go('patients');
+    await doctor.fill('Find a patient', text);
+    await doctor.page.keyboard.press('Enter');
+  };
+  const born = await doctor.page.evaluate((tag) => new Date(1961, 4, 14).toLocaleDateString(tag, { dateStyle: 'medium' }), locale);
+  for (const text of ['Vik Nora', born, '1961-05-14', '1961', '7007']) {
+    await enter(text);
+    await doctor.page.waitForURL(`${net.portal}/#/patients/${encodeURIComponent(net.identities.nora)}`);
+    await doctor.sees('Penicillin');
+  }
+  for (const text of ['pat', '1961-05-15']) {
+    await enter(text);
+    await doctor.sees('No patient matches.');
+  }
+  await enter('7009');
+  await doctor.page.waitForURL(`${net.portal}/#/number/7009`);
+}
+
 async function withThePassphrase() {
   const ward = await Workstation.open();
   await ward.inFrame('nora', 'Sign in to see this chart');
@@ -96,6 +117,7 @@ async function withThePassphrase() {
   await linked.sees('Penicillin');
   assert.equal(linked.page.url(), chart);
 
+  await searchingTheList(linked);
   await linked.go('patients');
   await linked.fill('Find a patient', '７００８');
   await look(linked, 'list');

@@ -195,6 +195,8 @@ async function exporting() {
   const mei = await signIn('mei');
   await mei.follow('Audit log');
   await mei.fill('Patient', 'lindq');
+  await mei.press('Export CSV');
+  await mei.sees('Choose a patient from the matches first');
   await mei.press('Rosa Lindqvist');
   await mei.field('Period').selectOption('this_month');
   await mei.field('Kind').selectOption('consented');

@@ -133,10 +133,22 @@ async function atTheConsole(browser) {
   assert.match(JSON.stringify(entries), new RegExp(listed.patient));
   await assert.rejects(desk('settle-care', '--patient', listed.patient), /not on the list/);
 
+  await kim.go('records');
+  await kim.fill('Patient', listed.patient.slice('patient:'.length).slice(0, 8));
+  await kim.sees('No patient matches.');
+  await kim.fill('Patient', '003');
+  await kim.button('Ann Lee').waitFor();
+  await look('records');
+  await kim.page.keyboard.press('Enter');
+  await kim.sees('Asthma 003');
+  await kim.go('patients', `patient:${'0'.repeat(20)}#1`);
+  await kim.sees('This patient is not in the register');
+  assert.equal(await kim.link('Invite again').count(), 0);
+  await look('unknown-patient');
+
   await kim.go('patients');
   await kim.fill('Find a patient', '003');
-  await kim.page.getByRole('link', { name: 'Tom Roe' }).waitFor({ state: 'detached' });
-  await kim.follow('Ann Lee');
+  await kim.page.keyboard.press('Enter');
   await kim.sees('merged into another number');
   await kim.press('Add a number');
   await kim.page.getByRole('dialog').getByRole('textbox').fill('005');

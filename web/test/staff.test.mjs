@@ -15,7 +15,6 @@ const { newAnswers } = await load("doctor/home.tsx");
 const { join, loadPages } = await load("doctor/reading.tsx");
 const { found, keywordsOf } = await load("doctor/emergency_case.tsx");
 const { usable } = await load("doctor/write.tsx");
-const { searchFor } = await load("desk/patient_search.ts");
 const { nameIn } = await load("desk/people.ts");
 const { instantsOf, monthOf } = await load("desk/period.ts");
 const { doctorsName } = await load("desk/admission.tsx");
@@ -146,16 +145,6 @@ const ann = { patient: "patient:d077e5ce11a4b0c95f3e#1", known_as: "Ann Lee", bo
 const other = { patient: "patient:aa00e5ce11a4b0c95f3e#1", known_as: "Anna $& Nowak" };
 const nameless = { patient: "patient:0123456789abcdef0123#2", known_as: null };
 const people = new Map([ann, other, nameless].map((one) => [one.patient, one]));
-
-test("what a clerk types is a name with a birth date, or the beginning of an id", () => {
-  for (const date of ["1980-03-02", "1980/3/2", "2 Mar 1980", "March 2, 1980", "1980年3月2日"]) {
-    assert.deepEqual(searchFor(` LEE ${date}`), { name: "lee 1980-03-02" });
-  }
-  for (const date of ["02/03/1980", "3/2/1980", "2.3.1980"]) assert.deepEqual(searchFor(date), { name: "02-03-1980" });
-  for (const name of ["1980", "ada", "may 1980", "王小明"]) assert.deepEqual(searchFor(name), { name });
-  for (const patient of ["d077", "0770", "patient:ab"]) assert.deepEqual(searchFor(patient), { patient });
-  assert.deepEqual(searchFor(" "), {});
-});
 
 test("a patient without a name is not shown by number", () => {
   assert.equal(nameIn(people, ann.patient), "Ann Lee");

@@ -4,7 +4,7 @@ caduceus_library(roles
           records/error_report.h emergency/exclusion.h excerpt.h grant_messages.h health_link.h storage/hospital_base_tables.h
           records/hospital_condition.h emergency/index_entries.h letter.h logged_entry.h storage/long_value.h emergency/lookup.h
           records/lost_period.h mailbox.h name_tags.h people/newcomer.h outbox.h records/patient_document.h people/patient_name.h
-          people/patient_standing.h people/profession.h records/record_hold.h people/record_numbers.h records/record_origin.h
+          people/patient_search.h people/patient_standing.h people/profession.h records/record_hold.h people/record_numbers.h records/record_origin.h
           records/record_status.h replica.h people/representation.h storage/row_format.h emergency/scan_codes.h emergency/bar.h sealed_backup.h
           people/staff_actor.h storage/store_format.h storage/table_declaration.h storage/tables.h emergency/vault_slots.h
           excerpt_holders.h emergency/stop_tags.h
@@ -13,7 +13,7 @@ caduceus_library(roles
   SOURCES access_log.cpp author_request.cpp catalogue_request.cpp people/desk_code.cpp people/directory.cpp people/directory_excerpt.cpp
           emergency/emergency_right.cpp people/endpoints.cpp emergency/exclusion.cpp excerpt.cpp grant_messages.cpp health_link.cpp
           emergency/index_entries.cpp letter.cpp emergency/lookup.cpp mailbox.cpp name_tags.cpp people/newcomer.cpp outbox.cpp people/profession.cpp
-          people/record_numbers.cpp records/record_origin.cpp records/record_status.cpp replica.cpp people/representation.cpp
+          people/patient_search.cpp people/record_numbers.cpp records/record_origin.cpp records/record_status.cpp replica.cpp people/representation.cpp
           emergency/scan_codes.cpp sealed_backup.cpp storage/tables.cpp emergency/vault_slots.cpp
           excerpt_holders.cpp emergency/stop_tags.cpp
           messages/audit.cpp messages/consent.cpp messages/emergency.cpp messages/envelopes.cpp messages/lifecycle.cpp messages/mail.cpp
@@ -147,7 +147,7 @@ caduceus_test(roles
           access_log_test.cpp letter_test.cpp mailbox_test.cpp outbox_test.cpp doctor/records/repeated_letters_test.cpp
           sealed_backup_test.cpp storage/tables_test.cpp doctor/records/doctor_cases_test.cpp doctor/records/doctor_deliveries_test.cpp
           doctor/session/doctor_test.cpp hospital/emergency/hospital_backing_test.cpp hospital/records/hospital_deliveries_test.cpp
-          people/endpoints_test.cpp messages/envelopes_test.cpp hospital/members/directories_test.cpp hospital/patients/desk_codes_test.cpp
+          people/endpoints_test.cpp people/patient_search_test.cpp messages/envelopes_test.cpp hospital/members/directories_test.cpp hospital/patients/desk_codes_test.cpp
           hospital/patients/succession_limits_test.cpp patient/account/patient_succession_test.cpp
           hospital/emergency/hospital_emergency_test.cpp hospital/patients/hospital_patients_test.cpp hospital/records/hospital_publishing_test.cpp
           excerpt_test.cpp hospital/emergency/own_excerpts_test.cpp hospital/restore/inherited_excerpts_test.cpp

@@ -113,7 +113,6 @@ async function findRecord(clerk) {
   await clerk.follow('Records');
   await clerk.field('Doctor').selectOption('doctor:dr-okafor.h4#1');
   await clerk.fill('Word in the title', formula);
-  await clerk.press('Find');
   await clerk.sees('1 record');
   await clerk.sees(formula);
   await clerk.look();

@@ -2,11 +2,12 @@
 import type { ComponentChildren } from "preact";
 import { loggedName } from "../names.ts";
 import { Button, Select, TextField } from "../parts/index.ts";
+import { SearchField, useSettled } from "../parts/search_field.tsx";
 import { useKept } from "../route.ts";
 import { say } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { useReport } from "./operations.ts";
-import { useMeant, useSettled } from "./patient_search.ts";
+import { useMeant } from "./patient_search.ts";
 import { nameAndBirth, type People } from "./people.ts";
 import { instantsOf, monthOf, type Period } from "./period.ts";
 
@@ -65,9 +66,14 @@ export function DoctorSelect({ among, ...choice }: ChoiceOfPerson & { among: rea
 const mostSuggested = 6;
 const nobody = "nobody"; // until a patient is chosen; no patient's id begins so
 
-export const awaitsPatient = (filter: Filter) => filter.patient === nobody;
+export const awaitsPatient = (filter: { patient: string }) => filter.patient === nobody;
 
-function PatientSearch({ people, value: filter, onValue }: ChoiceOfPerson & { people: People }) {
+// Returns the work of a button, which fails while a patient is typed and not yet chosen.
+export function onceChosen(filter: Filter, work: () => Promise<void>): () => Promise<void> {
+  return awaitsPatient(filter) ? () => Promise.reject(new Error(say("choose_first"))) : work;
+}
+
+export function PatientSearch({ people, value: filter, onValue }: ChoiceOfPerson & { people: People }) {
   const value = filter === nobody ? "" : filter;
   const [text, setText] = useKept("patient", "");
   const settled = useSettled(text);
@@ -78,12 +84,20 @@ function PatientSearch({ people, value: filter, onValue }: ChoiceOfPerson & { pe
   };
   return (
     <>
-      <TextField label={sayDesk("patient")} type="search" value={value ? nameAndBirth(people, value) : text} onValue={type} />
+      <SearchField
+        label={sayDesk("patient")}
+        value={value ? nameAndBirth(people, value) : text}
+        onValue={type}
+        sought={settled}
+        found={found}
+        hasMore={hasMore}
+        open={onValue}
+      />
       {error && <p role="alert">{error}</p>}
-      {!value && settled.trim() && found && (
+      {!value && settled && found && (
         <div class="actions">
           <p role="status">
-            {hasMore ? sayDesk("more_match") : found.length > 0 ? say("choose_patient", { n: found.length }) : sayDesk("none_found")}
+            {hasMore || found.length > mostSuggested ? sayDesk("more_match") : found.length > 0 ? say("choose_patient", { n: found.length }) : sayDesk("none_found")}
           </p>
           {found.slice(0, mostSuggested).map((one) => (
             <Button key={one.patient} onPress={() => onValue(one.patient)}>

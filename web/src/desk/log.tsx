@@ -8,7 +8,7 @@ import { save } from "../save.ts";
 import { say } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
 import { DoctorCell, PatientCell, RecordsCell, TimeCell } from "./cells.tsx";
-import { awaitsPatient, Filters, inputOf, noFilter } from "./filters.tsx";
+import { awaitsPatient, Filters, inputOf, noFilter, onceChosen } from "./filters.tsx";
 import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
 import { type People, usePeople } from "./people.ts";
@@ -35,7 +35,7 @@ export function Log({ patient = "" }: { patient?: string }) {
       <a class="button" href={addressOf("log", "staff")}>
         {sayOrders("staff_log")}
       </a>
-      <Button icon="download" onPress={exportAll}>
+      <Button icon="download" onPress={onceChosen(filter, exportAll)}>
         {say("export")}
       </Button>
       <Button icon="good" onPress={async () => setChecked((await call("audit", {})).report)}>

@@ -5,14 +5,14 @@ import { formatDate, formatDay } from "../format.ts";
 import { Button, Details, Dialog, Facts, Loading, Page, TextField, Troubles } from "../parts/index.ts";
 import { plainName } from "../doctor/identity.ts";
 import { laterFrom } from "../parts/later.tsx";
-import { addressOf, useKept } from "../route.ts";
+import { SearchField, useSettled } from "../parts/search_field.tsx";
+import { addressOf, go, useKept } from "../route.ts";
 import { say } from "../words/desk.ts";
 import { say as sayOrders } from "../words/orders.ts";
 import { useMay } from "./account.ts";
 import { Later } from "./later.ts";
 import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
-import { searchFor, useSettled } from "./patient_search.ts";
 import { nameIn, usePeople } from "./people.ts";
 import { NumbersCard } from "./record_numbers.tsx";
 import { FoundRecords } from "./records.tsx";
@@ -30,15 +30,12 @@ function standingWord({ standing }: HospitalPatientRow): string {
 }
 
 export function Patients() {
-  const people = usePeople();
   const mayChange = useMay("invite");
   const [text, setText] = useKept("patient", "");
   const sought = useSettled(text);
   const paging = usePaging(sought);
-  const { report, ...rest } = useReport("patients", { ...searchFor(sought), most: pageRows, cursor: paging.cursors.at(-1) });
-  const numbered = useReport("numbers", /\d/.test(sought) ? { number: sought } : undefined).report?.patients ?? [];
-  const byNumber = numbered.flatMap((one) => people.get(one.patient) ?? []);
-  const found = new Map([...byNumber, ...(report?.patients ?? [])].map((one) => [one.patient, one]));
+  const { report, ...rest } = useReport("patients", { name: sought || undefined, most: pageRows, cursor: paging.cursors.at(-1) });
+  const found = report?.patients.filter((one) => !one.replaced_by);
   const actions = (
     <>
       <a class="button main" href={addressOf("patients", "invite")}>
@@ -55,17 +52,26 @@ export function Patients() {
   return (
     <Page title={say("patients")} actions={mayChange && actions}>
       <Troubles of={rest} />
-      <TextField label={say("find_patient")} hint={say("find_patient_hint")} type="search" value={text} onValue={setText} />
+      <SearchField
+        label={say("find_patient")}
+        hint={say("find_patient_hint")}
+        value={text}
+        onValue={setText}
+        sought={sought}
+        found={found}
+        hasMore={!!report?.next}
+        open={(patient) => go("patients", patient)}
+      />
       {!report && !rest.error && <Loading />}
-      {report && (
+      {found && (
         <Table
           name={say("patients")}
-          of={[...found.values()].filter((one) => !one.replaced_by)}
+          of={found}
           step={Infinity}
           keyOf={(one) => one.patient}
-          empty={say(text ? "none_found" : "no_patients")}
+          empty={say(sought ? "none_found" : "no_patients")}
           columns={[
-            [say("patient"), (one) => <a href={addressOf("patients", one.patient)}>{nameIn(found, one.patient)}</a>],
+            [say("patient"), (one) => <a href={addressOf("patients", one.patient)}>{one.known_as || say("unnamed_patient")}</a>],
             [say("born"), (one) => [one.born && formatDay(one.born), standingWord(one)].filter(Boolean).join(" · ")],
             [say("records"), (one) => one.records],
             [say("last_visit"), (one) => one.last && formatDate(one.last)],
@@ -84,11 +90,12 @@ export function PatientPage({ patient }: { patient: string }) {
   const known = people.get(patient);
   // A patient who has added the hospital in their app is in no list of patients until they have a name or a record here.
   const awaited = useReport("missing-care", known || !people.has(patient) ? undefined : {}).report?.patients;
-  const mayName = mayChange && (!!known || !!awaited?.some((one) => one.patient === patient));
+  const isHere = !!known || awaited?.some((one) => one.patient === patient);
+  const mayName = mayChange && isHere;
   const [isNaming, setNaming] = useState(false);
   if (known?.replaced_by && people.get(known.replaced_by)) return <PatientPage patient={known.replaced_by} />;
   return (
-    <Page title={nameIn(people, patient)} up={["patients"]}>
+    <Page title={isHere === false ? say("not_registered") : nameIn(people, patient)} up={["patients"]}>
       {known?.standing && <LaterStanding draw={(later) => known.standing && <later.StandingNotices of={known.standing} />} />}
       <Facts
         of={[
@@ -104,7 +111,7 @@ export function PatientPage({ patient }: { patient: string }) {
           </a>
         )}
         {mayName && <Button onPress={() => setNaming(true)}>{say("edit_name")}</Button>}
-        {mayChange && !known?.replaced_by && (
+        {mayName && !known?.replaced_by && (
           <a class="button" href={addressOf("patients", "invite", patient)}>
             {say("readmit")}
           </a>
@@ -119,7 +126,7 @@ export function PatientPage({ patient }: { patient: string }) {
       {known && !known.replaced_by && <RepresentativeCard of={known} />}
       {known && !known.replaced_by && <LaterStanding draw={(later) => <later.StandingChanges of={known} />} />}
       <LatestStaffChanges patient={patient} />
-      <FoundRecords search={{ patient }} people={people} />
+      {known && <FoundRecords search={{ patient }} people={people} />}
     </Page>
   );
 }

@@ -4,17 +4,17 @@ import type { HospitalRecordRow as KeptRecord } from "../api_types.ts";
 import { formatDate, formatSize, formatTime } from "../format.ts";
 import { plainName } from "../doctor/identity.ts";
 import { titled } from "../doctor/title.ts";
-import { Details, Dialog, Facts, Form, List, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
+import { Details, Dialog, Facts, Form, Loading, Notice, Page, TextField, Tick, Troubles } from "../parts/index.ts";
+import { useSettled } from "../parts/search_field.tsx";
 import { RecordAuthor } from "../records/origin.tsx";
-import { addressOf, useKept } from "../route.ts";
+import { useKept } from "../route.ts";
 import { say, tell } from "../words/desk.ts";
 import { useAccount, useMay } from "./account.ts";
 import { PatientCell } from "./cells.tsx";
-import { DoctorSelect } from "./filters.tsx";
+import { awaitsPatient, DoctorSelect, PatientSearch } from "./filters.tsx";
 import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
-import { useMeant } from "./patient_search.ts";
-import { nameAndBirth, nameIn, type People, usePeople } from "./people.ts";
+import { nameIn, type People, usePeople } from "./people.ts";
 import { Badge, Table } from "./table.tsx";
 import { ChangeForm } from "./order_status.tsx";
 import { say as sayOrders } from "../words/orders.ts";
@@ -29,43 +29,18 @@ interface Search {
 export function Records() {
   const people = usePeople();
   const doctors = useReport("doctors", {}).report?.doctors.map((one) => one.doctor) ?? [];
-  const [typed, setTyped] = useKept<Search>("typed", {});
-  const [search, setSearch] = useKept<Search>("search", {});
-  const set = (part: Search) => setTyped({ ...typed, ...part });
-  const { found, hasMore, ...rest } = useMeant(search.patient ?? "");
-  const meant = (found ?? []).filter((one) => !one.replaced_by);
-  const patient = meant.length === 1 ? meant[0]!.patient : search.patient?.trim();
+  const [search, setSearch] = useKept("search", { patient: "", doctor: "", title: "", since: "" });
+  const set = (part: Search) => setSearch({ ...search, ...part });
+  const title = useSettled(search.title);
   return (
     <Page title={say("records")}>
-      <Form send={say("find")} onSend={() => setSearch(typed)}>
-        <div class="filters">
-          <TextField label={say("patient")} type="search" value={typed.patient ?? ""} onValue={(value) => set({ patient: value })} />
-          <DoctorSelect among={doctors} value={typed.doctor ?? ""} onValue={(value) => set({ doctor: value })} />
-          <TextField label={say("in_title")} type="search" value={typed.title ?? ""} onValue={(value) => set({ title: value })} />
-          <TextField label={say("since")} type="date" value={typed.since ?? ""} onValue={(value) => set({ since: value })} />
-        </div>
-      </Form>
-      <Troubles of={rest} />
-      {!found ? (
-        !rest.error && <Loading />
-      ) : meant.length > 1 || hasMore ? (
-        <section>
-          <h2>{say("which_patient")}</h2>
-          {hasMore && <p class="quiet">{say("more_match")}</p>}
-          <List
-            of={meant}
-            keyOf={(one) => one.patient}
-            each={(one) => (
-              <a class="row" href={addressOf("patients", one.patient)}>
-                <strong dir="auto">{nameAndBirth(people, one.patient)}</strong>
-                <span class="quiet">{say("count", { n: one.records })}</span>
-              </a>
-            )}
-          />
-        </section>
-      ) : (
-        <FoundRecords search={{ ...search, patient }} people={people} />
-      )}
+      <div class="filters">
+        <DoctorSelect among={doctors} value={search.doctor} onValue={(doctor) => set({ doctor })} />
+        <TextField label={say("in_title")} type="search" value={search.title} onValue={(value) => set({ title: value })} />
+        <TextField label={say("since")} type="date" value={search.since} onValue={(since) => set({ since })} />
+        <PatientSearch people={people} value={search.patient} onValue={(patient) => set({ patient })} />
+      </div>
+      {!awaitsPatient(search) && <FoundRecords search={{ ...search, title }} people={people} />}
     </Page>
   );
 }

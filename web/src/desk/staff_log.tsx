@@ -2,6 +2,7 @@
 import type { OrderRow, StaffLogRow } from "../api_types.ts";
 import { loggedName } from "../names.ts";
 import { Button, Details, Loading, Page, Select, TextField, Troubles } from "../parts/index.ts";
+import { useSettled } from "../parts/search_field.tsx";
 import { addressOf, useKept } from "../route.ts";
 import { save } from "../save.ts";
 import { say as sayAudit } from "../words/audit.ts";
@@ -10,10 +11,9 @@ import { say, table } from "../words/orders.ts";
 import { staffWord } from "../words/staff_actions.ts";
 import { useMay } from "./account.ts";
 import { TimeCell } from "./cells.tsx";
-import { awaitsPatient, Filters, inputOf, noFilter } from "./filters.tsx";
+import { awaitsPatient, Filters, inputOf, noFilter, onceChosen } from "./filters.tsx";
 import { call, useReport } from "./operations.ts";
 import { PageButtons, pageRows, usePaging } from "./paging.tsx";
-import { useSettled } from "./patient_search.ts";
 import { usePeople } from "./people.ts";
 import { Badge, Table } from "./table.tsx";
 import { Work } from "./work.tsx";
@@ -24,7 +24,7 @@ export function StaffLog({ patient = "" }: { patient?: string }) {
   const [filter, setFilter] = useKept("filter", { ...noFilter, patient });
   const [kind, setKind] = useKept<(typeof kinds)[number] | "">("kind", "change");
   const [login, setLogin] = useKept("login", "");
-  const input = { ...inputOf(filter), kind: kind || undefined, account: useSettled(login).trim().toLowerCase() || undefined };
+  const input = { ...inputOf(filter), kind: kind || undefined, account: useSettled(login).toLowerCase() || undefined };
   const paging = usePaging(input);
   const page = { ...input, newest: pageRows, quick: true, cursor: paging.cursors.at(-1) };
   const { report, ...rest } = useReport("staff-log", awaitsPatient(filter) ? undefined : page);
@@ -34,7 +34,7 @@ export function StaffLog({ patient = "" }: { patient?: string }) {
     save(new Blob([csv], { type: "text/csv" }), "staff-log.csv");
   };
   const actions = (
-    <Button icon="download" onPress={exportAll}>
+    <Button icon="download" onPress={onceChosen(filter, exportAll)}>
       {sayAudit("export")}
     </Button>
   );

@@ -1,10 +1,10 @@
 // The first screen: what patients answered since the doctor last looked, what he should do, and his patients by name.
 import { useState } from "preact/hooks";
 import type { DoctorGrantRow, DoctorRequestRow, MetPatient } from "../api_types.ts";
-import { folded } from "../folding.ts";
 import { formatDay, formatList, formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
-import { Button, Card, Empty, List, Loading, Page, TextField, Troubles } from "../parts/index.ts";
+import { Button, Card, Empty, List, Loading, Page, Troubles } from "../parts/index.ts";
+import { SearchField, useSettled } from "../parts/search_field.tsx";
 import { addressOf, go, useKept } from "../route.ts";
 import { say as sayChart } from "../words/chart.ts";
 import { say, tell } from "../words/doctor.ts";
@@ -129,34 +129,41 @@ function No({ of: { question }, putAway }: { of: Answer & { kind: "no" }; putAwa
   );
 }
 
-function isFound(one: MetPatient, text: string): boolean {
-  const wanted = folded(text.trim());
-  return folded(`${one.name ?? ""} ${one.birth_date} ${one.patient}`).includes(wanted);
-}
-
 function Patients({ all }: { all: readonly MetPatient[] }) {
   const [text, setText] = useKept("search", "");
-  const mayBeNumber = /\d/.test(folded(text));
-  const lookUp = (event: SubmitEvent) => {
-    event.preventDefault();
-    if (mayBeNumber) go("number", text.trim());
-  };
-  const found = all
-    .filter((one) => isFound(one, text))
+  const name = useSettled(text);
+  const stored = useReport("patients", name ? { name, offline: true } : undefined);
+  const number = stored.report?.number;
+  // The hospital knows the numbers of the care team's patients, and whether a number has changed.
+  const asked = useReport("patients", number ? { name } : undefined);
+  const isAsking = !!number && !asked.report && !asked.error;
+  const found = (name ? (asked.report ?? stored.report)?.patients : all)
+    ?.slice()
     .sort((a, b) => Number(b.changed) - Number(a.changed) || patientName(a.name).localeCompare(patientName(b.name)));
+  const lookUp = () => number && go("number", number);
   return (
     <>
-      <form onSubmit={lookUp}>
-        <TextField label={say("find_patient")} hint={say("find_patient_hint")} type="search" value={text} onValue={setText} />
-        {mayBeNumber && (
+      <SearchField
+        label={say("find_patient")}
+        hint={say("find_patient_hint")}
+        value={text}
+        onValue={setText}
+        sought={name}
+        found={isAsking ? undefined : found}
+        open={(patient) => go("patients", patient)}
+        onNobody={lookUp}
+      >
+        {number && name === text.trim() && (
           <div class="actions">
-            <button type="submit">{say("look_up")}</button>
+            <Button onPress={lookUp}>{say("look_up")}</Button>
           </div>
         )}
-      </form>
+      </SearchField>
+      <Troubles of={stored} />
       {all.length === 0 && <Empty title={say("no_patients")}>{say("no_patients_why")}</Empty>}
-      {all.length > 0 && found.length === 0 && !mayBeNumber && <p>{say("none_found")}</p>}
-      <List of={found} keyOf={(one) => one.patient} each={(one) => <PatientRow of={one} />} />
+      {all.length > 0 && found?.length === 0 && !number && <p>{say("none_found")}</p>}
+      {found && <List of={found} keyOf={(one) => one.patient} each={(one) => <PatientRow of={one} />} />}
+      {(isAsking || (!found && !stored.error)) && <Loading />}
     </>
   );
 }

@@ -12,6 +12,7 @@ export const { say, tell, table } = wordsOf({
   last_day: ["Last day", "结束日期"],
   all: ["All", "全部"],
   choose_patient: ["{n} found. Choose one:", "找到 {n} 位，请选择："],
+  choose_first: ["Choose a patient from the matches first, or empty the field.", "请先从查找结果中选择患者，或清空该栏。"],
   no_match: ["Nothing matches these filters.", "没有符合条件的记录。"],
 
   // The log.

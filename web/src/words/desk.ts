@@ -172,10 +172,8 @@ export const { say, tell, table } = wordsOf({
   // Patients.
   no_patients: ["No patients yet", "还没有患者"],
   find_patient: ["Find a patient", "查找患者"],
-  find_patient_hint: [
-    "Name, date of birth (1952-03-02), medical record number, or the beginning of the patient number",
-    "姓名、出生日期（1952-03-02）、病历号，或患者编号的开头",
-  ],
+  find_patient_hint: ["By name, date of birth or medical record number", "按姓名、出生日期或病历号查找"],
+  not_registered: ["This patient is not in the register", "本院没有登记该患者"],
   none_found: ["No patient matches.", "没有找到该患者。"],
   born_on: ["born {date}", "{date} 出生"],
   count: ["{n} {n|record|records}", "{n} 份病历"],
@@ -186,10 +184,8 @@ export const { say, tell, table } = wordsOf({
   last_visit: ["Last record", "最近病历"],
 
   // Records.
-  find: ["Find", "查找"],
   in_title: ["Word in the title", "标题中的词"],
   since: ["Written since", "书写日期不早于"],
-  which_patient: ["Which patient?", "哪位患者？"],
   found_records: ["{n} {n|record|records}", "{n} 份病历"],
   page_records: ["{n} {n|record|records} on this page", "本页 {n} 份病历"],
   newest_records: ["The newest {n}", "最新 {n} 份"],
@@ -197,7 +193,7 @@ export const { say, tell, table } = wordsOf({
   next_page: ["Next page", "下一页"],
   search_further: ["Search further", "继续查找"],
   searched_partly: ["The search has not finished, so there may be more.", "尚未查找完毕，可能还有更多结果。"],
-  more_match: ["More patients may match. Type more of the name.", "可能还有更多符合的患者，请输入更完整的姓名。"],
+  more_match: ["More patients may match. Type more of the name, or add the date of birth.", "可能还有更多符合的患者，请输入更完整的姓名，或加上出生日期。"],
   title: ["Title", "标题"],
   written: ["Written", "书写时间"],
   size: ["Size", "大小"],

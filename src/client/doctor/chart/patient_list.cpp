@@ -12,6 +12,7 @@
 #include "core/roles/doctor/records/patient_index.h"
 #include "core/roles/doctor/records/patient_names.h"
 #include "core/roles/doctor/records/record_catalogue.h"
+#include "core/roles/people/patient_search.h"
 
 namespace caduceus {
 namespace {
@@ -28,7 +29,8 @@ struct MetPatient {
 };
 struct MetPatients {
   std::vector<MetPatient> patients;
-  CADUCEUS_KEYS(MetPatients, patients);
+  Omittable<std::string> number{};  // the searched text, if it may be a record number
+  CADUCEUS_KEYS(MetPatients, patients, number);
 };
 
 MetPatient met_patient(const roles::WriteSet& view, const Identity& patient) {
@@ -57,20 +59,56 @@ std::vector<std::string> patient_columns(const Session& session, const MetPatien
           session.say("records written"_t) + ": " + std::to_string(one.records) + (marks.empty() ? "" : "  " + marks)};
 }
 
-Result<Reported<MetPatients>> list_patients(DoctorSession& session, const OfflineInput& input) {
+struct PatientListInput : OfflineInput {
+  std::string name;
+
+  void declare(const Command& command) {
+    command.add_option("--name", name, "Search by name, date of birth or medical record number: lee ann 1950-03"_t);
+    OfflineInput::declare(command);
+  }
+};
+
+// The hospital is asked, because it may have given the number to somebody else. If it does not answer, what it said before counts.
+std::set<Identity> listed_holders(DoctorSession& session, const std::string& number, bool asks_hospital) {
+  const auto has_number = [&](const Identity& patient) {
+    return std::ranges::any_of(session.step().get(roles::registered_numbers, patient).value_or(roles::MedicalRecordNumbers{}).items,
+                               [&](const roles::MedicalRecordNumber& one) { return one.value.value == number; });
+  };
+  std::set<Identity> holders;
+  for (const Identity& one : roles::possible_holders(session.step(), number)) {
+    if (asks_hospital && has_number(one)) ask_register(session, one);
+    if (has_number(one)) holders.insert(one);
+  }
+  if (!asks_hospital) return holders;
+  const auto team = session.hospitals().ask(session.self().hospital(), roles::AskTeamHolders{{number}});
+  if (team) holders.insert(team->items.begin(), team->items.end());
+  return holders;
+}
+
+Result<Reported<MetPatients>> list_patients(DoctorSession& session, const PatientListInput& input) {
   Reported<MetPatients> report;
-  input.deliver_first(session, report);
-  if (!input.is_offline) refresh_all(session, report.troubles);
+  const roles::PatientSearch search(input.name);
+  if (search.number().size() > 256) return failure("{0} can have at most {1} bytes"_t, {"--name", "256"});
+  std::set<Identity> numbered;
+  if (input.name.empty()) {
+    input.deliver_first(session, report);
+    if (!input.is_offline) refresh_all(session, report.troubles);
+  } else {
+    numbered = listed_holders(session, search.number(), !input.is_offline && search.may_be_number());
+    if (search.may_be_number()) report.output.number = search.number();
+  }
   const roles::WriteSet view = session.step();
   std::vector<std::vector<std::string>> rows;
   std::map<Identity, Time> all = team_patients_at(view, session.now());
   for (const Identity& patient : roles::met_among(view, {})) all.try_emplace(patient);
   for (const auto& [patient, until] : all) {
     if (is_former_entry(view, patient, session.now())) continue;
-    MetPatient& row = report.output.patients.emplace_back(met_patient(view, patient));
+    MetPatient row = met_patient(view, patient);
+    if (!input.name.empty() && !search.finds(patient, {{row.name.value_or("")}, {row.birth_date}}, numbered.contains(patient))) continue;
     if (until != Time(0)) row.team_until = until;
     row.deceased = is_listed_as_dead(view, patient, session.now());
     rows.push_back(patient_columns(session, row));
+    report.output.patients.push_back(std::move(row));
   }
   report.say_in_columns(rows);
   if (rows.empty()) report.say(session.say("nothing"_t));

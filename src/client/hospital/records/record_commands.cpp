@@ -51,7 +51,7 @@ struct PatientsInput {
 
   void declare(const Command& command) {
     const Option by_prefix = command.add_option("--patient", patient, "Only this patient: a patient id or its prefix"_t);
-    const Option by_name = command.add_option("--name", name, "The beginnings of a name's words or of a birth date: lee ann 1950-03"_t);
+    const Option by_name = command.add_option("--name", name, "Search by name, date of birth or medical record number: lee ann 1950-03"_t);
     const Option limit = command.add_option("--most", paging.most, "Show at most this many patients"_t).positive();
     paging.declare(command, limit);
     Option by_id = command.add_option("--id", ids, "Only the patients with these whole ids"_t);

@@ -170,6 +170,13 @@ struct NumberSearchResult {
   static auto fields(auto& self, auto visit) { return visit(self.match); }
 };
 
+// Returns those patients of the care team who have a record number, in any declared system. It reveals nobody else, so it is not logged.
+struct AskTeamHolders {
+  Text<1, 256> number{};
+  static auto fields(auto& self, auto visit) { return visit(self.number); }
+};
+using TeamHolders = List<Identity, 16>;  // one for each system
+
 // Returns the marks for a read request at `ts3` to a colleague to whom an emergency was handed, in the order of the records.
 struct AskMarks {
   SignedLicence licence{};

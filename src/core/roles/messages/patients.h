@@ -72,10 +72,10 @@ struct FoundPatient {
   }
 };
 
-// Searches the register by id, name or birth date.
+// Searches the register by id, name, birth date or record number.
 struct SearchPatients {
   IdPrefix patient{};
-  Text<0, 256> name{};  // beginnings of the name's words and of the birth date, in any order
+  Text<0, 256> name{};  // as PatientSearch reads it
   std::uint64_t most = UINT64_MAX;
   ConsoleCursor cursor{};
 

@@ -154,6 +154,7 @@
   X(AskTeamGrants,        TeamGrants,                     any_doctor | shows_licence,    nothing,               15, consent, 3) \
   X(AskTeamPatients,      TeamPatients,                   any_doctor | shows_licence,    nothing,               15, consent, 4) \
   X(SearchByNumber,       NumberSearchResult,             own_doctor,                    nothing,               15, consent, 34) \
+  X(AskTeamHolders,       TeamHolders,                    own_doctor,                    nothing,               15, consent, 35) \
   X(SetStopKey,           Done,                           linked_patient,                nothing,               15, consent, 25) \
   X(AskMarks,             ReadMarks,                      any_doctor | shows_licence,    nothing,               15, consent, 5) \
   X(AskStatuses,          SignedStatuses,                 any_doctor,                    nothing,               15, none, 37) \

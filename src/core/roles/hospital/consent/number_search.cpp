@@ -79,4 +79,12 @@ Checked<NumberSearchResult> handle(const RequestContext& context, const SearchBy
   return NumberSearchResult{std::move(match)};
 }
 
+Checked<TeamHolders> handle(const RequestContext& context, const AskTeamHolders& request) {
+  TeamHolders found;
+  for (const Identity& one : NumberTable(context.step).holders_in_any_system(request.number.value)) {
+    if (!team_grants_of(context.step, one, context.now).items.empty()) found.items.push_back(one);
+  }
+  return found;
+}
+
 }  // namespace caduceus::roles

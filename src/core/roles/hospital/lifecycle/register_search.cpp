@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
+#include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/records/hidden_records.h"
 #include "core/roles/hospital/records/holds.h"
 #include "core/roles/hospital/records/key_holders.h"
@@ -11,6 +13,7 @@
 #include "core/roles/hospital/state/counts.h"
 #include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/hospital/state/plain_handlers.h"
+#include "core/roles/people/patient_search.h"
 
 namespace caduceus::roles {
 namespace {
@@ -37,8 +40,7 @@ class SearchCandidates {
 
   // take(V, rows) adds a candidate if it is wanted, and says whether later ones can be.
   template <class Row>
-  [[nodiscard]] ConsolePage<Row> page(std::uint64_t most_rows, const auto& take) const {
-    ConsolePage<Row> made;
+  [[nodiscard]] ConsolePage<Row> page(std::uint64_t most_rows, const auto& take, ConsolePage<Row> made = {}) const {
     std::size_t count = 0;
     for (const auto& [cursor, value] : rows_) {
       if (count++ == most_ || made.rows.items.size() >= most_rows) made.next.value = bare_key(cursor);
@@ -121,14 +123,6 @@ void add_described(const WriteSet& step, const ListTags& tags, const Identity& p
   rows.push_back(std::move(found));
 }
 
-bool has_beginnings(const std::optional<PatientName>& name, std::span<const std::u32string> beginnings) {
-  if (!name) return false;
-  const auto words = indexed_words(*name);
-  return std::ranges::all_of(beginnings, [&](const std::u32string& beginning) {
-    return std::ranges::any_of(words, [&](const std::u32string& word) { return word.starts_with(beginning); });
-  });
-}
-
 // A search stays in the list that it began in, even if another has become shorter.
 ListTag shortest_list(const WriteSet& step, const ListTags& tags, std::span<const std::u32string> words, const ConsoleCursor& cursor) {
   std::pair<std::uint64_t, ListTag> shortest{UINT64_MAX, {}};
@@ -159,24 +153,37 @@ ConsolePage<FoundRecord> search_records(const WriteSet& step, const SearchRecord
 
 ConsolePage<FoundPatient> search_patients(const WriteSet& step, const SearchPatients& search) {
   const ListTags tags = ListTags::of(step).value();
-  const auto words = search_words(search.name.value);
-  if (words.empty() && !search.name.value.empty()) return {};
+  const PatientSearch typed(search.name.value);
+  const std::set<Identity> numbered = NumberTable(step).holders_in_any_system(typed.number());
   const auto take = [&](const Identity& patient, std::vector<FoundPatient>& rows) {
-    if (words.empty() || has_beginnings(step.get(names_of_patients, patient), words)) add_described(step, tags, patient, rows);
+    if (search.name.value.empty() ||
+        typed.finds(patient, step.get(names_of_patients, patient).value_or(PatientName{}), numbered.contains(patient)))
+      add_described(step, tags, patient, rows);
     return true;
   };
   if (!search.patient.value.empty()) {
-    SearchCandidates<IndexedPerson> people(words.empty() ? search.most : UINT64_MAX);
+    SearchCandidates<IndexedPerson> people(search.name.value.empty() ? search.most : UINT64_MAX);
     people.read(step, indexed_people, people_range(Role::patient, search.patient.value), search.cursor);
     return people.page<FoundPatient>(search.most, [&](const IndexedPerson& one, auto& rows) { return take(one.who, rows); });
   }
-  SearchCandidates<Identity> candidates(words.size() > 1 ? UINT64_MAX : search.most);
-  if (words.empty()) {
+  const std::vector<std::u32string>& words = typed.beginnings();
+  SearchCandidates<Identity> candidates(std::set(words.begin(), words.end()).size() > 1 ? UINT64_MAX : search.most);
+  if (search.name.value.empty()) {
     candidates.read(step, patients_by_newest.id, {}, search.cursor);
-  } else {
+  } else if (!words.empty()) {
     candidates.read(step, patient_lists.id, encode(shortest_list(step, tags, words, search.cursor)), search.cursor);
   }
-  return candidates.page<FoundPatient>(search.most, take);
+  // Those whose number or id was typed begin the first page.
+  std::set<Identity> exact = numbered;
+  const Bytes id = bare_key(typed.id());
+  step.for_each_bytes(indexed_people, id, id, [&](ByteView /*key*/, ByteView person) {
+    exact.insert(decode<IndexedPerson>(person).value().who);
+    return exact.size() < most_candidates;
+  });
+  ConsolePage<FoundPatient> first;
+  for (const Identity& one : search.cursor.value.empty() ? exact : std::set<Identity>()) take(one, first.rows.items);
+  const auto take_other = [&](const Identity& one, auto& rows) { return exact.contains(one) || take(one, rows); };
+  return candidates.page(search.most, take_other, std::move(first));
 }
 
 ConsolePage<FoundPatient> describe_patients(const WriteSet& step, std::span<const Identity> patients) {

@@ -10,7 +10,8 @@ namespace caduceus::roles {
 // Returns the newest first, unless it searches by htxM. REQUIRES: has_search_index().
 [[nodiscard]] ConsolePage<FoundRecord> search_records(const WriteSet& step, const SearchRecords& search);
 
-// Without a filter, those with the newest record come first. REQUIRES: has_search_index().
+// Without a filter, those with the newest record come first. With one, those whose number or id was typed do, even beyond `most`.
+// REQUIRES: has_search_index().
 [[nodiscard]] ConsolePage<FoundPatient> search_patients(const WriteSet& step, const SearchPatients& search);
 
 // REQUIRES: has_search_index().

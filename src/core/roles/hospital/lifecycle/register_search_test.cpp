@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/roles/hospital/patients/hospital_patients.h"
+#include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/patient_rows.h"
 #include "core/roles/messages/request_list.h"
@@ -42,6 +43,13 @@ struct SearchedHospital {
   }
   void name(std::uint32_t i, const std::string& known_as, const std::string& born = "") {
     run([&](WriteSet& step) { set_registered_name(step, patient(i), PatientName{{known_as}, {born}}); });
+  }
+  void number(std::uint32_t i, const std::string& value) {
+    run([&](WriteSet& step) {
+      step.put(identifier_systems, Byte{0}, IdentifierSystems{{{"urn:mrn"}, {"urn:lab"}}});
+      prepare_number_table(step, rng);
+      store_numbers(step, patient(i), {.numbers = {{{{"urn:lab"}, {value}}}}, .cursor = i + 1});
+    });
   }
   void fill(std::uint32_t first, std::uint32_t end) {
     for (std::uint32_t i = first; i < end; ++i) {
@@ -187,6 +195,23 @@ TEST(register_search, finds_other_spellings_and_both_readings_of_a_date) {
   for (const char* text : {"brien", "obrienweiss", "1952-03-02"}) EXPECT_EQ(h.named(text), std::set{SearchedHospital::patient(1)}) << text;
 }
 
+TEST(register_search, lists_the_holder_of_a_number_first_and_once) {
+  SearchedHospital h;
+  h.build();
+  for (std::uint32_t i = 0; i < 8; ++i) h.name(i, "Nora Vik", "1961-05-14");
+  h.name(8, "Patrick Oduya", "1975-11-02");
+  h.number(8, "1961");
+  h.number(3, "19610514");
+  EXPECT_EQ(h.named("1961").size(), 9U);
+  EXPECT_EQ(h.named("19610514").size(), 8U);
+  EXPECT_EQ(h.named("196").size(), 8U);
+  const auto first = [&](const char* text) { return search_patients(WriteSet(h.tables), {.name = {text}}).rows.items.at(0).patient; };
+  EXPECT_EQ(first("１９６１"), SearchedHospital::patient(8));
+  EXPECT_EQ(first("19610514"), SearchedHospital::patient(3));
+  EXPECT_EQ(h.named("a1008"), std::set{SearchedHospital::patient(8)});
+  EXPECT_TRUE(h.named("a100").empty());
+}
+
 TEST(register_search, finds_names_of_any_script_in_capitals) {
   SearchedHospital h;
   h.build();
@@ -229,6 +254,8 @@ TEST(register_search, reads_no_more_rows_in_ten_times_the_hospital) {
     SearchedHospital h;
     h.fill(0, size);
     EXPECT_LT(h.build(), 2000U);
+    for (std::uint32_t i = 0; i < size / 10; ++i) h.number(i, std::to_string(7000 + i));
+    h.name(5, "Ann Li", "1961-05-14");
     const auto records = [&](const SearchRecords& search) {
       return h.run([&](WriteSet& step) { std::ignore = search_records(step, search); });
     };
@@ -242,6 +269,9 @@ TEST(register_search, reads_no_more_rows_in_ten_times_the_hospital) {
                       patients({.most = 20}),
                       patients({.name = {"ann oka"}}),
                       patients({.name = {"li"}, .most = 20}),
+                      patients({.name = {"7007"}}),
+                      patients({.name = {"Li 14 May 1961"}}),
+                      patients({.name = {"a1003"}}),
                       patients({.patient = {"a1003"}})};
   };
   const auto small = reads_at(300), large = reads_at(3000);

@@ -72,6 +72,12 @@ std::set<Identity> NumberTable::holders_of(const MedicalRecordNumbers& numbers) 
   return holders;
 }
 
+std::set<Identity> NumberTable::holders_in_any_system(const std::string& value) const {
+  MedicalRecordNumbers all;
+  for (const std::string& system : systems_) all.items.push_back({{clinical::spellings_of(system).front()}, {value}});
+  return decode<MedicalRecordNumbers>(encode(all)) ? holders_of(all) : std::set<Identity>();
+}
+
 std::vector<Bytes32> NumberTable::digests_of(const MedicalRecordNumbers& numbers) const {
   std::vector<Bytes32> all;
   std::ranges::transform(declared_numbers(numbers, systems_).items, std::back_inserter(all),

@@ -38,6 +38,7 @@ class NumberTable {
   [[nodiscard]] HeldNumbers held_by(const Identity& holder) const;
   // Numbers of systems that are not declared have no holders.
   [[nodiscard]] std::set<Identity> holders_of(const MedicalRecordNumbers& numbers) const;
+  [[nodiscard]] std::set<Identity> holders_in_any_system(const std::string& value) const;
   // Returns keyed hashes of the values of those numbers whose systems are declared.
   [[nodiscard]] std::vector<Bytes32> digests_of(const MedicalRecordNumbers& numbers) const;
   // Returns a member who has such a value, in whichever system.

@@ -166,6 +166,16 @@ TEST_F(NumberSearchTest, RevealsSixtyMembersAnHourOutsideTheCareTeam) {
   EXPECT_TRUE(search(numbered("60"), false, now + 3'600'000));
 }
 
+TEST_F(NumberSearchTest, TheListOfPatientsLearnsOnlyTheCareTeamsNumbers) {
+  join("T");
+  EXPECT_TRUE(ask(AskTeamHolders{{"A"}}).items.empty());
+  const Policy team{{}, ann, hospital.signing.identity, hospital.signing.identity, {}, now, now + 1000, {"stay"}};
+  ASSERT_TRUE(keep_team_grant(view, team, seal_to(ann, sealing.public_key, "test", Bytes{1}, rng), now));
+  EXPECT_EQ(ask(AskTeamHolders{{"A"}}).items, std::vector{ann});
+  EXPECT_TRUE(ask(AskTeamHolders{{"T"}}).items.empty());
+  EXPECT_TRUE(ask(AskTeamHolders{{"A"}}, now + 2000).items.empty());
+}
+
 TEST_F(RecordNumbersTest, ATwinIsRefusedAndAnotherSpellingIsNot) {
   const auto expect = [&](const std::string& registered, const Values& spellings, const Values& others) {
     ASSERT_TRUE(name_patient(view, {ann, {{registered}, anns_name.born}}, now));

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/clinical/text/format.h"
 #include "core/clinical/text/frozen_folding.h"
 #include "core/crypto/primitives/hash.h"
 #include "core/roles/hospital/records/history.h"
@@ -11,6 +10,7 @@
 #include "core/roles/hospital/state/due_excerpts.h"
 #include "core/roles/hospital/state/name_changes.h"
 #include "core/roles/hospital/state/name_match_rows.h"
+#include "core/roles/people/patient_search.h"
 
 namespace caduceus::roles {
 namespace {
@@ -29,47 +29,6 @@ constexpr Table<Byte, SearchIndexState> search_index_state{hospital_table::searc
 constexpr Table<Byte, ConsoleCursor> refolded_names{hospital_table::refolded_names};
 
 constexpr std::size_t longest_indexed_word = 10;  // a date
-
-bool is_unspaced(char32_t c) { return c >= 0x2e80 || (c >= 0xe00 && c < 0xf00); }
-bool is_decimal(char32_t c) { return c >= U'0' && c <= U'9'; }
-bool is_of_word(char32_t c) {
-  const bool is_punctuation = (c >= 0x2000 && c < 0x2070) || (c >= 0x3000 && c < 0x3005) || c == 0x30fb;
-  return is_decimal(c) || (c >= U'a' && c <= U'z') || (c >= 0xc0 && !is_punctuation);
-}
-
-std::string respelled(std::string text, std::initializer_list<std::pair<std::string_view, std::string_view>> changes) {
-  for (const auto& [from, to] : changes) {
-    for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size())) text.replace(at, from.size(), to);
-  }
-  return text;
-}
-
-// Returns a name and a birth date in all the ways that a clerk may type them.
-std::string typed_spellings(const PatientName& name) {
-  const std::string &plain = name.known_as.value, &born = name.born.value;
-  std::string all = plain + " " + born;
-  all += " " + respelled(plain, {{"'", " "}, {"’", " "}, {"ʼ", " "}});
-  all += " " + respelled(plain, {{"-", ""}});
-  all += " " + respelled(plain, {{"ä", "ae"},
-                                 {"Ä", "ae"},
-                                 {"ö", "oe"},
-                                 {"Ö", "oe"},
-                                 {"ü", "ue"},
-                                 {"Ü", "ue"},
-                                 {"\u0308", "e"},
-                                 {"æ", "ae"},
-                                 {"Æ", "ae"},
-                                 {"ø", "oe"},
-                                 {"Ø", "oe"},
-                                 {"œ", "oe"},
-                                 {"å", "aa"},
-                                 {"Å", "aa"}});
-  all += " " + respelled(clinical::lower_case(plain), {{"ae", "a"}, {"oe", "o"}, {"ue", "u"}, {"aa", "a"}});
-  if (born.size() != longest_indexed_word) return all;
-  // 02/03/1952 can mean two days. Both are found as 02-03-1952, with the smaller number first.
-  const std::string month = born.substr(5, 2), day = born.substr(8);
-  return all + " " + std::min(month, day) + "-" + std::max(month, day) + "-" + born.substr(0, 4);
-}
 
 bool is_refolded(const PatientName& name) {
   return clinical::folded_text(name.known_as.value) != clinical::frozen_search_text(name.known_as.value);
@@ -185,30 +144,6 @@ ListTag ListTags::tag(std::string_view use, ByteView what) const {
   ListTag cut{};
   std::copy_n(whole.begin(), cut.size(), cut.begin());
   return cut;
-}
-
-std::vector<std::u32string> search_words(std::string_view text, TextFolding fold) {
-  std::vector<std::u32string> words(1);
-  char32_t before = U' ';
-  const std::string plain = respelled(std::string(text), {{"ß", "ss"}, {"ẞ", "ss"}, {"'", ""}, {"’", ""}, {"ʼ", ""}});
-  for (const char32_t c : fold(plain)) {
-    const bool belongs = is_of_word(c) || (c == U'-' && is_decimal(before));
-    if (!belongs || is_unspaced(c) != is_unspaced(before)) words.emplace_back();
-    if (belongs) words.back() += c;
-    before = c;
-  }
-  std::erase(words, std::u32string());
-  return words;
-}
-
-std::vector<std::u32string> indexed_words(const PatientName& name, TextFolding fold) {
-  std::vector<std::u32string> words;
-  for (const std::u32string& word : search_words(typed_spellings(name), fold)) {
-    if (std::ranges::find(words, word) != words.end()) continue;
-    words.push_back(word);
-    for (std::size_t i = 1; i < word.size() && is_unspaced(word[i]); ++i) words.push_back(word.substr(i));
-  }
-  return words;
 }
 
 std::optional<IndexedPerson> indexed_person(const WriteSet& step, const Identity& who) {

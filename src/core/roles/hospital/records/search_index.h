@@ -2,7 +2,6 @@
 // indexes"). Every change is indexed in its own step. build_search_index() adds what was there before.
 #pragma once
 
-#include "core/clinical/text/folding.h"
 #include "core/roles/hospital/records/hospital_records.h"
 #include "core/roles/records/record_origin.h"
 
@@ -56,12 +55,6 @@ class ListTags {
 
   SecretKey key_;
 };
-
-using TextFolding = std::u32string (*)(std::string_view);
-// Splits a text into words without case and accents. A date such as 1950-03-02 is one word.
-[[nodiscard]] std::vector<std::u32string> search_words(std::string_view text, TextFolding fold = clinical::folded_text);
-// Returns the words by whose beginnings a patient is found. In an East Asian name, one starts at every character.
-[[nodiscard]] std::vector<std::u32string> indexed_words(const PatientName& name, TextFolding fold = clinical::folded_text);
 
 [[nodiscard]] std::optional<IndexedPerson> indexed_person(const WriteSet& step, const Identity& who);
 
