@@ -89,7 +89,7 @@ async function searchingTheList(doctor) {
     await doctor.page.waitForURL(`${net.portal}/#/patients/${encodeURIComponent(net.identities.nora)}`);
     await doctor.sees('Penicillin');
   }
-  for (const text of ['pat', '1961-05-15']) {
+  for (const text of ['1961-05-15', 'pat']) {
     await enter(text);
     await doctor.sees('No patient matches.');
   }

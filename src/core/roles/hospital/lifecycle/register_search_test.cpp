@@ -6,6 +6,7 @@
 
 #include "core/roles/hospital/patients/hospital_patients.h"
 #include "core/roles/hospital/patients/number_table.h"
+#include "core/roles/hospital/records/history.h"
 #include "core/roles/hospital/records/search_index.h"
 #include "core/roles/hospital/state/patient_rows.h"
 #include "core/roles/messages/request_list.h"
