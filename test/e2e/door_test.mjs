@@ -151,6 +151,16 @@ async function lookAround(somebody, record, height) {
   await somebody.look();
   await somebody.follow(`MED block ${sup.confirms[1]}`);
   await somebody.sees('Nobody can take it back.');
+  for (const [text, title] of [
+    [`SUP block ${sup.height}`, `SUP block ${sup.height}`],
+    [bundle.hash, `MED block ${height}`],
+    [sup.body_hash, `SUP block ${sup.height}`],
+    [bundle.records[0].record_hash, `MED block ${height}`],
+  ]) {
+    await somebody.fill('Search', text);
+    await somebody.press('Find');
+    await somebody.heading(title).waitFor();
+  }
   await somebody.fill('Search', profiles.h2.name.toLowerCase());
   await somebody.press('Find');
   await somebody.sees('Newest signature');
@@ -160,7 +170,7 @@ async function lookAround(somebody, record, height) {
   await somebody.look();
   await somebody.fill('Search', 'nobody');
   await somebody.press('Find');
-  await somebody.sees('There is no such block here');
+  await somebody.sees('The search found nothing');
   await somebody.look();
 }
 

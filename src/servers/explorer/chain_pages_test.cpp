@@ -116,6 +116,10 @@ TEST_F(chain_pages, whatever_one_has_is_found) {
   chains_.grow(2);
   const std::string record = to_hex(record_hashes(some)[1]);
   EXPECT_EQ(found(" 4 "), json::parse(R"([{"chain": "med", "height": 4}, {"chain": "sup", "height": 4}])"));
+  for (const char* const name : {"MED block 4", "MED 区块 4", "med 4"})
+    EXPECT_EQ(found(name), json::parse(R"([{"chain": "med", "height": 4}])")) << name;
+  EXPECT_EQ(found("SUP block 4"), json::parse(R"([{"chain": "sup", "height": 4}])"));
+  EXPECT_EQ(found("Block 4"), found("4"));
   EXPECT_EQ(found(record), json::parse(R"([{"record": ")" + record + R"("}])"));
   EXPECT_EQ(found(mblock(2)["hash"].get<std::string>())[0]["height"], 2);
   EXPECT_EQ(found("H1"), json::parse(R"([{"hospital": "h1"}])"));

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <cctype>
-#include <charconv>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
@@ -121,12 +120,13 @@ std::string trimmed(std::string_view text) {
 
 json found_block(const char* chain, Height height) { return {{"chain", chain}, {"height", height.value()}}; }
 
-Result<json> find_number(const ChainView& view, Height height) {
+// `chain` is "med", "sup", or empty for both.
+Result<json> find_number(const ChainView& view, Height height, std::string_view chain) {
   json found = json::array();
   const bool is_open = std::ranges::any_of(view.open(), [&](const ChainView::OpenBlock& one) { return one.header.height == height; });
-  if (is_open || height <= view.final_height()) found.push_back(found_block("med", height));
+  if (chain != "sup" && (is_open || height <= view.final_height())) found.push_back(found_block("med", height));
   TRY(const auto sblock, view.sblock_header(height));
-  if (sblock) found.push_back(found_block("sup", height));
+  if (chain != "med" && sblock) found.push_back(found_block("sup", height));
   return found;
 }
 
@@ -199,15 +199,15 @@ Result<json> Overview::draw(const ChainView& view, Time now) {
 
 Result<json> search_chains(const ChainView& view, std::string_view text) {
   const std::string wanted = trimmed(text);
-  std::uint64_t number = 0;
-  const char* const end = wanted.data() + wanted.size();
-  const auto [stopped, error] = std::from_chars(wanted.data(), end, number);
-  if (!wanted.empty() && stopped == end && error == std::errc()) return find_number(view, Height(number));
-  const auto bytes = from_hex(wanted);
-  const auto hash = bytes ? decode<Bytes32>(*bytes) : reject(Reject::too_short);
-  if (hash) return find_hash(view, *hash);
+  if (const auto hash = hash_in(wanted)) return find_hash(view, *hash);
   for (const Seat& one : view.committees().newest().seats) {
     if (one.hospital.name.value == wanted) return json::array({json{{"hospital", wanted}}});
+  }
+  // The pages call a block "MED block 213" or "MED 区块 213".
+  const std::string chain = wanted.starts_with("med") || wanted.starts_with("sup") ? wanted.substr(0, 3) : "";
+  for (const std::string& name : {chain, chain + "block", chain + "区块"}) {
+    const auto height = wanted.starts_with(name) ? height_in(wanted.substr(name.size())) : std::nullopt;
+    if (height) return find_number(view, *height, chain);
   }
   return json();
 }

@@ -130,8 +130,13 @@ export async function ask<T>(path: Path, query = ""): Promise<T | undefined> {
   const response = await fetch(`${addressOf(...path)}.json${query}`, { headers, cache: "no-cache" });
   if (response.status === 404) return undefined;
   if (!response.ok) throw problemOf(response.status, await response.text());
-  return (await response.json()) as T;
+  const text = await response.text();
+  if (path[0] === "med" || path[0] === "sup") for (const hash of text.match(/\b[0-9a-f]{64}\b/g) ?? []) pageWithHash.set(hash, path);
+  return JSON.parse(text) as T;
 }
+
+// The blocks' pages that were opened, by each hash on them. A node indexes only the hashes of records, of MED's blocks and of SUP's transactions.
+export const pageWithHash = new Map<string, Path>();
 
 export interface Live<T> {
   data: T | undefined;

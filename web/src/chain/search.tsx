@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { Notice } from "../parts/index.ts";
 import { say } from "../words/chain.ts";
 import { blockName } from "./block_link.tsx";
-import { ask, type Found } from "./data.ts";
+import { ask, type Found, pageWithHash } from "./data.ts";
 import { useHospitalNames } from "./hospital_name.tsx";
 import { addressOf, go } from "./route.ts";
 
@@ -29,10 +29,11 @@ export function Search() {
       const answer = await ask<{ found: Found[] }>(["search"], `?q=${encodeURIComponent(text.trim())}`);
       const hospital = findByName(text.trim()); // the gateway's search knows only ids
       const all = (answer?.found ?? (hospital ? [{ hospital }] : [])).map(linkOf);
-      if (all.length === 0) return setTrouble(say("no_such_block"));
+      const opened = pageWithHash.get(text.trim().toLowerCase());
+      if (all.length === 0 && !opened) return setTrouble(say("nothing_found"));
       if (all.length > 1) return setLinks(all);
       setText("");
-      go(all[0]!.address);
+      go(all[0]?.address ?? addressOf(...opened!));
     } catch (error) {
       setTrouble((error as Error).message);
     }

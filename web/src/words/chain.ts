@@ -21,6 +21,10 @@ export const { say, tell, table } = wordsOf({
   search: ["Search", "搜索"],
   search_hint: ["Block, hash, hospital", "区块编号、哈希值或医院名称"],
   find: ["Find", "查找"],
+  nothing_found: [
+    "The search found nothing. It takes a block's number, a hospital's name, or the hash of a MED block, a record (htxM) or a SUP transaction. Other hashes are found only in blocks that you have opened.",
+    "没有找到结果。可以搜索区块编号、医院名称，或 MED 区块、病历（htxM）、SUP 事务的哈希值。其他哈希值只能在您打开过的区块中找到。",
+  ],
   found_several: ["There are several", "找到多项"],
   found_record: ["A record of this hash", "此哈希值对应的病历"],
   found_hospital: ["Hospital {name}", "医院 {name}"],
