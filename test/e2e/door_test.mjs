@@ -103,8 +103,11 @@ async function checkOffline(somebody) {
   await somebody.sees('Salted hash');
   await somebody.unfold(' confirmed it');
   await somebody.look();
-  const { path } = await somebody.saves(() => somebody.press('Save the record itself'));
+  const { path } = await somebody.saves(() => somebody.press('Download the record'));
   expect(readFileSync(path).length > 0, 'the record is empty');
+  expect((await somebody.button(/record/).count()) === 1, 'several buttons save the record');
+  await somebody.field("A patient's receipt").setInputFiles(net.file('empty.receipt', ''));
+  await somebody.sees('this is no receipt, or not a whole one');
   await somebody.field("A patient's receipt").setInputFiles(net.path('files', 'record.receipt'));
   await somebody.sees('This receipt does not hold');
   await somebody.sees('the record was changed, or its secret');

@@ -30,7 +30,7 @@ const tones: Record<Outcome["standing"], Tone> = { confirmed: "good", open: "war
 
 export function ReceiptCard({ hospital }: { hospital: string }) {
   const [basis, setBasis] = useState<Basis>();
-  const [text, setText] = useState("");
+  const [text, setText] = useState<string>();
   const [outcome, setOutcome] = useState<Outcome>();
   const [trouble, setTrouble] = useState("");
   const [isBusy, setBusy] = useState(false);
@@ -47,12 +47,12 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
       .catch(() => {}); // whoever needs it is told
   }, []);
 
-  const check = async (receipt: string, on: Basis | undefined) => {
+  const check = async (receipt: string | undefined, on: Basis | undefined) => {
     setOutcome(undefined);
     setTrouble(on ? "" : say("needs_list"));
     setText(receipt);
     setLacksBasis(!on);
-    if (!on || !receipt) return;
+    if (!on || receipt === undefined) return;
     setBusy(true);
     const [, { checkReceipt }] = await load();
     await new Promise((drawn) => setTimeout(drawn, 20)); // so that one sees that it works
@@ -82,7 +82,7 @@ export function ReceiptCard({ hospital }: { hospital: string }) {
         </p>
       )}
       {trouble && <Notice tone="bad">{trouble}</Notice>}
-      {outcome && basis && (
+      {outcome && basis && text !== undefined && (
         <>
           <Conclusion of={outcome} />
           <WhichRecord of={outcome} nameOf={nameOf} />
@@ -121,13 +121,10 @@ function Conclusion({ of: outcome }: { of: Outcome }) {
 function WhichRecord({ of: { standing, terms, record }, nameOf }: { of: Outcome; nameOf: (hospital: string) => string }) {
   if (standing === "refused" || !terms || !record) return null;
   const origin = serviceOf(terms.doctor.name) ?? say("by_clinician");
-  const start = String.fromCharCode(...record.subarray(0, 4));
-  const ending = Object.entries({ pdf: "%PDF", png: "\x89PNG", jpg: "\xff\xd8" }).find(([, magic]) => start.startsWith(magic))?.[0];
-  const name = `record.${ending ?? (record.includes(0) ? "bin" : "txt")}`;
   return (
     <>
       <p>{say("which_record", { origin, hospital: nameOf(terms.hospital.name), time: formatTime(terms.written) })}</p>
-      <Button onPress={() => save(new Blob([record.slice()]), name)}>{say("save_record")}</Button>
+      <Button onPress={() => save(new Blob([record.slice()]), `record.${endingOf(record)}`)}>{say("save_record")}</Button>
     </>
   );
 }
@@ -231,14 +228,14 @@ function endingOf(record: Uint8Array): string {
   if (begins("%PDF")) return "pdf";
   if (begins("{")) return "json";
   if (begins("\x89PNG")) return "png";
-  return begins("\xff\xd8") ? "jpg" : "txt";
+  if (begins("\xff\xd8")) return "jpg";
+  return record.includes(0) ? "bin" : "txt";
 }
 
 // The steps of a check, from the record up to the hospitals that signed. Each can be taken apart.
 function Steps({ of: outcome }: { of: Outcome }) {
   const failed = outcome.refused ? order.indexOf(outcome.refused) : order.length;
   if (failed < order.indexOf("anchor")) return null; // there is nothing to take apart
-  const { record } = outcome;
   return (
     <section>
       <h3>{say("steps")}</h3>
@@ -269,7 +266,6 @@ function Steps({ of: outcome }: { of: Outcome }) {
           );
         })}
       </ol>
-      {record && <Button icon="download" onPress={() => save(new Blob([record as BlobPart]), `record.${endingOf(record)}`)}>{say("take_out")}</Button>}
     </section>
   );
 }

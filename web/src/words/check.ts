@@ -71,7 +71,6 @@ export const { say, tell, table } = wordsOf({
     "{members}, after {n} {n|change|changes} of members or keys. Those who were members before signed each change.",
     "{members}，此前成员或密钥有过 {n} 次变更，每次均由变更前的成员签署。",
   ],
-  take_out: ["Save the record itself", "保存病历本身"],
 
   // What is believed.
   basis: ["What this rests on", "核对的依据"],
