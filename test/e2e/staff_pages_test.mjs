@@ -207,6 +207,8 @@ async function undoneErasure() {
   await ann.fill('On whose order', 'order of a court');
   await ann.confirm('Go on');
   await ann.field('I have the order before me').check();
+  await ann.sees('they may still see its title and keywords');
+  await look(ann, 'erasing');
   await ann.confirm('Hide and request erasure');
   await ann.sees('Without approval, it comes back');
   await ann.confirm('Close');

@@ -155,7 +155,10 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
       </Details>
       {isAsked ? (
         <ChangeForm send={sayOrders("order_erasure")} kind="danger" onSend={erase} onDone={() => close(true)}>
-          <Notice tone="bad">{sayOrders(role === "clerk" ? "erase_if_approved" : "erase_later")}</Notice>
+          <Notice tone="bad">
+            <p>{sayOrders("erase_at_once")}</p>
+            <p>{sayOrders(role === "clerk" ? "erase_if_approved" : "erase_later")}</p>
+          </Notice>
           <Tick label={tell("right_record", { name: nameIn(people, record.patient) })} isTicked={isSure} onTick={setSure} />
         </ChangeForm>
       ) : (

@@ -44,20 +44,21 @@ export const { say, tell, table } = wordsOf({
     "此人的信息或密钥已变更。如仍有需要，请重新申请。",
   ],
   approver_hands_over: ["Whoever approves it gets the invitation to hand over.", "邀请码将显示给批准人，由其转交。"],
-  hidden_meanwhile: ["The record is hidden from doctors, even in an emergency.", "这份病历已对医生隐藏，急救时也无法查看。"],
+  hidden_meanwhile: [
+    "Doctors cannot open the record, even in an emergency. They may still see its title and keywords.",
+    "医生无法打开这份病历，急救时也不能，但仍可能看到其标题和关键词。",
+  ],
   returns_unapproved: ["Without approval, it comes back.", "如无人批准，病历将恢复可见。"],
   undo_until: ["This can be undone until {time}. Then the record is erased for good.", "{time} 之前可以撤销，之后病历将被永久删除。"],
   hidden: ["Hidden for erasure", "已隐藏，待删除"],
   damaged: ["Damaged: doctors cannot read it", "已损坏：医生无法读取"],
   undo_where: ["To undo it, open its order under Today.", "如需撤销，请在“今日”中打开相应申请。"],
-  erase_later: [
-    "The record is hidden from doctors at once, even in an emergency. This can be undone for seven days; then it is erased for good.",
-    "病历将立即对医生隐藏，急救时也无法查看。七天内可以撤销，之后永久删除。",
+  erase_at_once: [
+    "From now on doctors cannot open the record, even in an emergency. Until it is erased, they may still see its title and keywords, which can name a diagnosis or a medicine.",
+    "医生将立即无法打开这份病历，急救时也不能。删除之前，医生仍可能看到其标题和关键词，其中可能含有诊断或药品名称。",
   ],
-  erase_if_approved: [
-    "The record is hidden from doctors at once, even in an emergency. If a colleague approves, it is erased for good after seven days.",
-    "病历将立即对医生隐藏，急救时也无法查看。经同事批准后，七天后永久删除。",
-  ],
+  erase_later: ["This can be undone for seven days; then it is erased for good.", "七天内可以撤销，之后永久删除。"],
+  erase_if_approved: ["If a colleague approves, it is erased for good after seven days.", "经同事批准后，七天后永久删除。"],
   order_erasure: ["Hide and request erasure", "隐藏并申请删除"],
 
   objected: ["Objection", "有异议"],
