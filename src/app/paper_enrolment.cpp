@@ -5,6 +5,7 @@
 #include "client/hospital/desk_operations.h"
 #include "client/hospital/people/hospital_invite.h"
 #include "client/hospital/session/patient_numbers.h"
+#include "client/hospital/session/record_search.h"
 #include "client/network/custody_reader.h"
 #include "client/patient/account/patient_visit.h"
 #include "client/patient/emergency/emergency_index.h"
@@ -54,7 +55,7 @@ Result<Reported<PaperOrderOutput>> order_paper_enrolment(Desk& desk, const Paper
   TRY(change.reason, (words_in<1, 256>("--reason", input.reason)));
   if (input.patient.empty()) {
     if (input.person.born.value.empty()) return failure("a new patient needs a name and a date of birth"_t);
-    if (const auto valid = roles::check(input.person, wall_clock()); !valid) return failure("the patient's name"_t, valid.error());
+    TRY_VOID(check_for_register(input.person, wall_clock()));
     change.name = input.person;
   }
   if (const std::string& id = input.patient.empty() ? input.lost : input.patient; !id.empty()) {

@@ -246,6 +246,9 @@ async function inviting() {
   const ann = await signIn('ann');
   await ann.follow('Invite a patient');
   await ann.fill("Patient's name", 'LINDQVIST, Rósa');
+  await ann.fill('Born', '2948-01-31');
+  await ann.press('Make the invitation');
+  await ann.sees('The date of birth cannot be in the future');
   await ann.fill('Born', '1948-01-31');
   await ann.press('Make the invitation');
   await ann.sees('may be registered already');

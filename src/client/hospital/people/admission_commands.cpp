@@ -54,9 +54,7 @@ struct RegisteredPatientName {
 
 Result<Reported<RegisteredPatientName>> name_patient(Desk& desk, const NameInput& input) {
   TRY(const Identity patient, whole_patient_id(input.patient));
-  if (const auto is_good = roles::check(input.name, wall_clock()); !is_good) {
-    return failure("the patient's name"_t, is_good.error());
-  }
+  TRY_VOID(check_for_register(input.name, wall_clock()));
   Reported report(RegisteredPatientName{to_string(patient), input.name.known_as.value, input.name.born.value});
   const roles::NamePatient change{patient, input.name};
   if (desk.actor().acts_alone()) {

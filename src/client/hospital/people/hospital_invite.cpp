@@ -317,9 +317,7 @@ Result<void> InviteInput::check(const HospitalFolder& folder) const {
     return failure(
         "this hospital has not joined a network yet, so it cannot store names: use --out to create a token for caduceus enrol"_t);
   if (!out.empty() && std::filesystem::exists(out)) return failure("{0} already exists: give another file"_t, {out.string()});
-  if (!is_named) return {};
-  const auto is_good = roles::check(person, wall_clock());
-  return is_good ? Result<void>() : failure("the patient's name"_t, is_good.error());
+  return is_named ? check_for_register(person, wall_clock()) : Result<void>();
 }
 
 Result<Reported<MadeInvitation>> invite(const HospitalFolder& folder, const MemberSecrets& hospital, const InviteInput& input,

@@ -36,7 +36,7 @@ struct UnusedInvitations {
 };
 
 Result<Reported<HospitalNamesakes>> show_namesakes(Desk& desk, const NamesakesInput& input) {
-  if (const auto valid = roles::check(input.name, wall_clock()); !valid) return failure("the patient's name"_t, valid.error());
+  TRY_VOID(check_for_register(input.name, wall_clock()));
   Reported<HospitalNamesakes> report;
   TRY(report.output.namesakes, find_namesakes({desk.records(), desk.self()}, input.name));
   for (const NamesakeRow& one : report.output.namesakes) report.say("! " + desk.say(namesake_warning(one)));

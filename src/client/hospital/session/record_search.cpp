@@ -7,6 +7,7 @@
 
 #include "client/hospital/session/paged_search.h"
 #include "core/base/shown_text.h"
+#include "core/roles/hospital/patients/hospital_patients.h"
 
 namespace caduceus {
 namespace {
@@ -57,6 +58,12 @@ Result<Identity> whole_patient_id(const std::string& text) {
   const auto patient = patient_in(text);
   if (!patient) return failure("\"{0}\" is not a patient's name: copy the full name from the card"_t, {shown_text(text, 100)});
   return *patient;
+}
+
+Result<void> check_for_register(const roles::PatientName& person, Time now) {
+  if (!roles::check(roles::PatientName{person.known_as, {}}, now)) return failure("the patient's name must be 1 to 256 bytes long"_t);
+  if (!roles::check(person, now)) return failure("the date of birth cannot be in the future: check the year"_t);
+  return {};
 }
 
 std::optional<Time> day_in(std::string_view text) {

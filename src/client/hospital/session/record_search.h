@@ -23,6 +23,8 @@ using ListedRecord = roles::RecordList::Record;
 // Reads a patient's whole name, with or without role and version, as cards and programs show it. Nothing: it is none.
 [[nodiscard]] std::optional<Identity> patient_in(std::string_view text);
 [[nodiscard]] Result<Identity> whole_patient_id(const std::string& text);
+// Says which of a name and a birth date, as a command has read them, the register would refuse.
+[[nodiscard]] Result<void> check_for_register(const roles::PatientName& person, Time now);
 // Reads "2026-12-01": the beginning of that day, in UTC. Nothing: it is no day.
 [[nodiscard]] std::optional<Time> day_in(std::string_view text);
 // Returns "1.24".
