@@ -15,9 +15,10 @@ const { newAnswers } = await load("doctor/home.tsx");
 const { join, loadPages } = await load("doctor/reading.tsx");
 const { found, keywordsOf } = await load("doctor/emergency_case.tsx");
 const { usable } = await load("doctor/write.tsx");
+const { staffWord } = await load("words/staff_actions.ts");
 const { nameIn } = await load("desk/people.ts");
 const { instantsOf, monthOf } = await load("desk/period.ts");
-const { doctorsName } = await load("desk/admission.tsx");
+const { doctorsName, signInName } = await load("desk/admission.tsx");
 
 test("a card begins with its owner, as the protocol writes him", async () => {
   const { identities } = JSON.parse(await readFile(new URL("../../test/vectors/encodings.json", import.meta.url), "utf8"));
@@ -168,4 +169,23 @@ test("a doctor's name has the characters that an identity can have", () => {
   assert.equal(doctorsName("王"), "", "it takes Latin letters");
   assert.equal(doctorsName("<img src=x>"), "img-src-x");
   assert.equal(doctorsName("x".repeat(99)).length, 64);
+});
+
+test("a doctor can be invited under a name that another hospital uses", () => {
+  const doctors = [
+    { doctor: "doctor:dr-chen#1", hospital: "hospital:h2#1" },
+    { doctor: "doctor:dr-lee#1", hospital: "hospital:h1#1" },
+  ];
+  const names = ["dr-chen", "dr-lee", "dr-che"].map((one) => signInName(one, { identity: "hospital:h1#1", doctors }));
+  assert.deepEqual(names, ["dr-chen.h1", "dr-lee", "dr-che"]);
+});
+
+test("the staff log has words for every change that the console or the demo makes", async () => {
+  const types = await readFile(new URL("../src/api_types.ts", import.meta.url), "utf8");
+  const changes = [...types.matchAll(/input: HospitalInputs\["(.+?)"\].*writes: true/g)].map(([, name]) => name);
+  assert.ok(changes.includes("name-doctor"));
+  assert.deepEqual(
+    [...changes, "token make", "init"].filter((one) => !staffWord("action", one)),
+    [],
+  );
 });

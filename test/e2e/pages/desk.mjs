@@ -118,7 +118,7 @@ async function findRecord(clerk) {
   await clerk.look();
 }
 
-async function dismiss(clerk) {
+async function dismiss(net, clerk) {
   await clerk.follow('Doctors');
   await clerk.sees('Works here, with a licence until');
   await clerk.look();
@@ -128,6 +128,13 @@ async function dismiss(clerk) {
   await clerk.press('Reinstate');
   await clerk.confirm('Reinstate');
   await clerk.sees('Works here, with a licence until');
+
+  // The open page follows what a colleague does.
+  const dismissed = clerk.page.getByText(clerk.reads('Dismissed'), { exact: true });
+  await net.of('h4', 'hospital', 'revoke', '--doctor', 'dr-okafor.h4');
+  await dismissed.waitFor();
+  await net.of('h4', 'hospital', 'reinstate', '--doctor', 'dr-okafor.h4');
+  await dismissed.waitFor({ state: 'detached' });
 }
 
 // Another hospital has begun; the clerk joins in and thinks better of it. Then the hospital's key is replaced.
@@ -154,7 +161,7 @@ async function decideOnMembers(net, clerk) {
 // hospital gives its word about members.
 export async function atTheDesk(net, { clerk }) {
   await findRecord(clerk);
-  await dismiss(clerk);
+  await dismiss(net, clerk);
   await inviteDoctor(net, clerk);
   await invitePatient(net, clerk);
   await decideOnMembers(net, clerk);

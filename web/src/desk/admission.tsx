@@ -1,9 +1,9 @@
 // Makes invitations: one kind of code for a new or a registered patient, and one for a doctor.
 import { useState } from "preact/hooks";
-import type { MadeInvitation as Invitation, NamesakeRow } from "../api_types.ts";
+import type { DirectoryOutput, MadeInvitation as Invitation, NamesakeRow } from "../api_types.ts";
 import { plainName } from "../doctor/identity.ts";
 import { formatDay, formatTime } from "../format.ts";
-import { directory, doctorName, listedDoctor } from "../names.ts";
+import { directory, doctorName, listedDoctor, plainId } from "../names.ts";
 import { ManagedBy } from "../parts/given_by.tsx";
 import { Button, Card, Details, Dialog, Facts, Form, Guard, List, Notice, Page, TextField, Tick } from "../parts/index.ts";
 import { Qr } from "../parts/qr.tsx";
@@ -118,11 +118,12 @@ export function InviteRegistered({ patient }: { patient: string }) {
 export function InviteDoctor() {
   const [invitation, setInvitation] = useState<Invitation>();
   const [typed, setTyped] = useState("");
-  const name = doctorsName(typed);
-  const isAlike = (doctor: string) => doctorsName(listedDoctor(doctor)?.name.en ?? "").replace(/^dr\W+/, "") === name.replace(/^dr\W+/, "");
+  const plain = doctorsName(typed);
+  const name = signInName(plain, directory);
+  const isAlike = (doctor: string) => doctorsName(listedDoctor(doctor)?.name.en ?? "").replace(/^dr\W+/, "") === plain.replace(/^dr\W+/, "");
   const namesake = name && directory.doctors.find((one) => one.hospital === directory.identity && isAlike(one.doctor));
   const [edited, setEdited] = useState<DoctorProfile>();
-  const profile = { "full-name": typed === name ? "" : typed, ...edited };
+  const profile = { "full-name": typed === plain ? "" : typed, ...edited };
   // Choosing a profession first must not stop the full name from following what is typed.
   const edit = (next: DoctorProfile) => setEdited(next.profession === profile.profession ? next : { ...edited, profession: next.profession });
   const invite = async () => {
@@ -212,4 +213,9 @@ export function doctorsName(typed: string): string {
     .replace(/[^a-z0-9.]+/g, "-")
     .slice(0, 64)
     .replace(/^[-.]+|[-.]+$/g, "");
+}
+
+// All hospitals share the sign-in names, so a name that another hospital has given out gets this hospital's id after it.
+export function signInName(name: string, { identity, doctors }: DirectoryOutput): string {
+  return doctors.some((one) => plainId(one.doctor) === name && one.hospital !== identity) ? `${name}.${plainId(identity)}` : name;
 }

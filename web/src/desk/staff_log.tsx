@@ -76,9 +76,9 @@ function orderKindIn(details: string): string {
 }
 
 function Entries({ of, empty, hasPatients = true }: { of: readonly StaffLogRow[]; empty: string; hasPatients?: boolean }) {
-  const what = ({ action, outcome, details }: StaffLogRow) => (
+  const what = ({ action, kind, outcome, details }: StaffLogRow) => (
     <>
-      {staffWord("action", action) || <code>{action}</code>}{" "}
+      {staffWord("action", action) || staffWord("kind", kind)}{" "}
       {outcome !== "done" && <Badge tone={outcome === "ordered" ? undefined : "warning"}>{staffWord("outcome", outcome)}</Badge>}
       <span class="hint">{orderKindIn(details)}</span>
     </>
@@ -95,7 +95,7 @@ function Entries({ of, empty, hasPatients = true }: { of: readonly StaffLogRow[]
         [say("who"), (one) => <Actor of={one} />],
         [sayDesk("action"), what],
         hasPatients && [sayDesk("patient"), (one) => <LoggedPatients of={one} />],
-        [say("details"), (one) => one.details && <Details summary={say("details")}>{one.details}</Details>],
+        [say("details"), (one) => <Details summary={say("details")}>{`${one.action} ${one.details}`}</Details>],
       ]}
     />
   );

@@ -343,8 +343,8 @@ export const table: Record<string, Text> = {
     "患者已在应用中提出异议：批准前请先向患者核实",
   ],
   identity_enrolled: [
-    "there are keys for this name already: choose another name, or ask the operator to replace them",
-    "此名称已有密钥：请换一个名称，或请运维人员更换密钥",
+    "somebody at this or another hospital already signs in under this name: add a given name or an initial",
+    "本院或其他医院已有人使用此登录名：请加上名字或首字母",
   ],
   seat_signer: ["this is not the hospital's current signing key: check the list of members", "这不是本院当前的签名密钥：请查看成员列表"],
   seat_unknown: ["that hospital is not a member: check the list of members", "该医院不是成员：请查看成员列表"],

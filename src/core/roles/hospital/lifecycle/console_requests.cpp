@@ -2,6 +2,7 @@
 #include "core/roles/hospital/audit/emergency_review.h"
 #include "core/roles/hospital/lifecycle/console_indexes.h"
 #include "core/roles/hospital/lifecycle/orders.h"
+#include "core/roles/hospital/members/directories.h"
 #include "core/roles/hospital/patients/invitations.h"
 #include "core/roles/hospital/patients/number_table.h"
 #include "core/roles/hospital/records/error_reports.h"
@@ -10,7 +11,8 @@
 namespace caduceus::roles {
 
 Checked<std::uint64_t> handle(const RequestContext& context, const AskRevision& /*request*/) {
-  return console_revision(context.step) + error_report_revision(context.step) + number_revision(context.step) +
+  const Time staff_changed = context.step.get(directory_versions, context.self).value_or(Time());
+  return staff_changed.value() + console_revision(context.step) + error_report_revision(context.step) + number_revision(context.step) +
          order_revision(context.step);
 }
 
