@@ -217,6 +217,8 @@ try {
   await sharesOneRecord(patient, doctor);
   console.log('ok      the waiting request shares one record');
   await opensEmergencies(await signIn(links.start, 'hospital'), doctor);
+  assert.match(await (await fetch(links.start)).text(), /page-link/);
+  await signIn(readFileSync(path('page-link'), 'utf8').trim(), 'hospital');
   console.log("ok      the start page's fingerprint and card each open the records");
   await checkStory(patient);
   assert.match((await doctor('status')).identity, /^doctor:dr-okafor\b/);

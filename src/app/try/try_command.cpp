@@ -84,12 +84,11 @@ Result<std::unique_ptr<PageServer>> open_start_page(DemoSession& demo, const Exa
   Pages<DemoSession> pages;
   pages.operations = start_page_operations();
   PageSettings settings;
-  settings.folder = network.path("start-page");
+  settings.folder = network.path("");  // where the page of a used link says that the next one is
   settings.who = {Role::hospital, {"demo"}, 1};
   settings.face = "demo";
   PagePlace place{{}, network.start_page_port(), {}, {}};
   SystemRandom().fill(place.table_key.expose());
-  TRY_VOID(make_folder(settings.folder));
   TRY(auto server, PageServer::open(demo, pages, std::move(settings), std::move(place)));
   server->start();
   return server;
