@@ -162,7 +162,7 @@ async function lookAround(somebody, record, height) {
   ]) {
     await somebody.fill('Search', text);
     await somebody.press('Find');
-    await somebody.heading(title).waitFor();
+    await somebody.page.getByRole('heading', { level: 1, name: title }).waitFor();
   }
   await somebody.fill('Search', profiles.h2.name.toLowerCase());
   await somebody.press('Find');

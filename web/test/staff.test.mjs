@@ -15,7 +15,7 @@ const { newAnswers } = await load("doctor/home.tsx");
 const { join, loadPages } = await load("doctor/reading.tsx");
 const { found, keywordsOf } = await load("doctor/emergency_case.tsx");
 const { usable } = await load("doctor/write.tsx");
-const { staffWord } = await load("words/staff_actions.ts");
+const { actionWord } = await load("words/hospital_actions.ts");
 const { nameIn } = await load("desk/people.ts");
 const { instantsOf, monthOf } = await load("desk/period.ts");
 const { doctorsName, signInName } = await load("desk/admission.tsx");
@@ -185,7 +185,7 @@ test("the staff log has words for every change that the console or the demo make
   const changes = [...types.matchAll(/input: HospitalInputs\["(.+?)"\].*writes: true/g)].map(([, name]) => name);
   assert.ok(changes.includes("name-doctor"));
   assert.deepEqual(
-    [...changes, "token make", "init"].filter((one) => !staffWord("action", one)),
+    [...changes, "token make", "init"].filter((one) => !actionWord(one)),
     [],
   );
 });

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '../../../tools/demo/story.mjs';
 import { formula, markup } from './person.mjs';
+import { desk } from './town.mjs';
 
 // Serves an empty folder while `work` has its page.
 async function onNewComputer(net, like, party, name, work) {
@@ -131,9 +132,9 @@ async function dismiss(net, clerk) {
 
   // The open page follows what a colleague does.
   const dismissed = clerk.page.getByText(clerk.reads('Dismissed'), { exact: true });
-  await net.of('h4', 'hospital', 'revoke', '--doctor', 'dr-okafor.h4');
+  await net.of(desk, 'hospital', 'revoke', '--doctor', 'dr-okafor.h4');
   await dismissed.waitFor();
-  await net.of('h4', 'hospital', 'reinstate', '--doctor', 'dr-okafor.h4');
+  await net.of(desk, 'hospital', 'reinstate', '--doctor', 'dr-okafor.h4');
   await dismissed.waitFor({ state: 'detached' });
 }
 

@@ -97,7 +97,11 @@ export function PatientSearch({ people, value: filter, onValue }: ChoiceOfPerson
       {!value && settled && found && (
         <div class="actions">
           <p role="status">
-            {hasMore || found.length > mostSuggested ? sayDesk("more_match") : found.length > 0 ? say("choose_patient", { n: found.length }) : sayDesk("none_found")}
+            {hasMore || found.length > mostSuggested
+              ? sayDesk("more_match")
+              : found.length > 0
+                ? say("choose_patient", { n: found.length })
+                : sayDesk("none_found")}
           </p>
           {found.slice(0, mostSuggested).map((one) => (
             <Button key={one.patient} onPress={() => onValue(one.patient)}>

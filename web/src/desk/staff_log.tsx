@@ -7,6 +7,7 @@ import { addressOf, useKept } from "../route.ts";
 import { save } from "../save.ts";
 import { say as sayAudit } from "../words/audit.ts";
 import { say as sayDesk } from "../words/desk.ts";
+import { actionWord } from "../words/hospital_actions.ts";
 import { say, table } from "../words/orders.ts";
 import { staffWord } from "../words/staff_actions.ts";
 import { useMay } from "./account.ts";
@@ -78,7 +79,7 @@ function orderKindIn(details: string): string {
 function Entries({ of, empty, hasPatients = true }: { of: readonly StaffLogRow[]; empty: string; hasPatients?: boolean }) {
   const what = ({ action, kind, outcome, details }: StaffLogRow) => (
     <>
-      {staffWord("action", action) || staffWord("kind", kind)}{" "}
+      {actionWord(action) || staffWord("kind", kind)}{" "}
       {outcome !== "done" && <Badge tone={outcome === "ordered" ? undefined : "warning"}>{staffWord("outcome", outcome)}</Badge>}
       <span class="hint">{orderKindIn(details)}</span>
     </>
