@@ -296,8 +296,9 @@ Result<Reported<HospitalErasure>> order_erasure(Desk& desk, const roles::EraseRe
   TRY(report.output.order, std::move(order));
   if (!report.output.order) return report;
   report.output.patient = report.output.order->patient;
-  report.say(desk.say("Doctors cannot open the record, even in an emergency, but may still see its title and keywords. To undo this: caduceus hospital cancel-order --order {0}"_t,
-                      {report.output.order->order}));
+  report.say(desk.say(
+      "Doctors cannot open the record, even in an emergency, but may still see its title and keywords. To undo this: caduceus hospital cancel-order --order {0}"_t,
+      {report.output.order->order}));
   return report;
 }
 

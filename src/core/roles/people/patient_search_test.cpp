@@ -15,9 +15,9 @@ TEST(patient_search, finds_a_name_in_either_order) {
 }
 
 TEST(patient_search, finds_a_birth_date_as_it_is_displayed) {
-  for (const char* text : {"2 Sept 1961", "2 Sep 1961", "Sep 2, 1961", "Sept. 2, 1961", "02-Sep-1961", "2nd September 1961", "1961年9月2日",
-                           "1961-09-02", "1961/9/2", "１９６１／９／２", "19610902", "September 1961", "1961年9月", "Vik 2 Sept 1961",
-                           "Sep 2, 1961 nora"}) {
+  for (const char* text :
+       {"2 Sept 1961", "2 Sep 1961", "Sep 2, 1961", "Sept. 2, 1961", "02-Sep-1961", "2nd September 1961", "1961年9月2日", "1961-09-02",
+        "1961/9/2", "１９６１／９／２", "19610902", "September 1961", "1961年9月", "Vik 2 Sept 1961", "Sep 2, 1961 nora"}) {
     EXPECT_TRUE(is_found_by(text, "Nora Vik", "1961-09-02")) << text;
     for (const char* other : {"1961-02-09", "1962-09-02", ""}) EXPECT_FALSE(is_found_by(text, "Nora Vik", other)) << text << other;
   }
