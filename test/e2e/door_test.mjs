@@ -103,8 +103,11 @@ async function checkOffline(somebody) {
   await somebody.sees('Salted hash');
   await somebody.unfold(' confirmed it');
   await somebody.look();
-  const { path } = await somebody.saves(() => somebody.press('Save the record itself'));
+  const { path } = await somebody.saves(() => somebody.press('Download the record'));
   expect(readFileSync(path).length > 0, 'the record is empty');
+  expect((await somebody.button(/record/).count()) === 1, 'several buttons save the record');
+  await somebody.field("A patient's receipt").setInputFiles(net.file('empty.receipt', ''));
+  await somebody.sees('this is no receipt, or not a whole one');
   await somebody.field("A patient's receipt").setInputFiles(net.path('files', 'record.receipt'));
   await somebody.sees('This receipt does not hold');
   await somebody.sees('the record was changed, or its secret');
@@ -151,6 +154,16 @@ async function lookAround(somebody, record, height) {
   await somebody.look();
   await somebody.follow(`MED block ${sup.confirms[1]}`);
   await somebody.sees('Nobody can take it back.');
+  for (const [text, title] of [
+    [`SUP block ${sup.height}`, `SUP block ${sup.height}`],
+    [bundle.hash, `MED block ${height}`],
+    [sup.body_hash, `SUP block ${sup.height}`],
+    [bundle.records[0].record_hash, `MED block ${height}`],
+  ]) {
+    await somebody.fill('Search', text);
+    await somebody.press('Find');
+    await somebody.page.getByRole('heading', { level: 1, name: title }).waitFor();
+  }
   await somebody.fill('Search', profiles.h2.name.toLowerCase());
   await somebody.press('Find');
   await somebody.sees('Newest signature');
@@ -160,7 +173,7 @@ async function lookAround(somebody, record, height) {
   await somebody.look();
   await somebody.fill('Search', 'nobody');
   await somebody.press('Find');
-  await somebody.sees('There is no such block here');
+  await somebody.sees('The search found nothing');
   await somebody.look();
 }
 

@@ -195,6 +195,8 @@ async function exporting() {
   const mei = await signIn('mei');
   await mei.follow('Audit log');
   await mei.fill('Patient', 'lindq');
+  await mei.press('Export CSV');
+  await mei.sees('Choose a patient from the matches first');
   await mei.press('Rosa Lindqvist');
   await mei.field('Period').selectOption('this_month');
   await mei.field('Kind').selectOption('consented');
@@ -244,6 +246,9 @@ async function inviting() {
   const ann = await signIn('ann');
   await ann.follow('Invite a patient');
   await ann.fill("Patient's name", 'LINDQVIST, Rósa');
+  await ann.fill('Born', '2948-01-31');
+  await ann.press('Make the invitation');
+  await ann.sees('The date of birth cannot be in the future');
   await ann.fill('Born', '1948-01-31');
   await ann.press('Make the invitation');
   await ann.sees('may be registered already');

@@ -15,10 +15,10 @@ const { newAnswers } = await load("doctor/home.tsx");
 const { join, loadPages } = await load("doctor/reading.tsx");
 const { found, keywordsOf } = await load("doctor/emergency_case.tsx");
 const { usable } = await load("doctor/write.tsx");
-const { searchFor } = await load("desk/patient_search.ts");
+const { actionWord } = await load("words/hospital_actions.ts");
 const { nameIn } = await load("desk/people.ts");
 const { instantsOf, monthOf } = await load("desk/period.ts");
-const { doctorsName } = await load("desk/admission.tsx");
+const { doctorsName, signInName } = await load("desk/admission.tsx");
 
 test("a card begins with its owner, as the protocol writes him", async () => {
   const { identities } = JSON.parse(await readFile(new URL("../../test/vectors/encodings.json", import.meta.url), "utf8"));
@@ -147,16 +147,6 @@ const other = { patient: "patient:aa00e5ce11a4b0c95f3e#1", known_as: "Anna $& No
 const nameless = { patient: "patient:0123456789abcdef0123#2", known_as: null };
 const people = new Map([ann, other, nameless].map((one) => [one.patient, one]));
 
-test("what a clerk types is a name with a birth date, or the beginning of an id", () => {
-  for (const date of ["1980-03-02", "1980/3/2", "2 Mar 1980", "March 2, 1980", "1980年3月2日"]) {
-    assert.deepEqual(searchFor(` LEE ${date}`), { name: "lee 1980-03-02" });
-  }
-  for (const date of ["02/03/1980", "3/2/1980", "2.3.1980"]) assert.deepEqual(searchFor(date), { name: "02-03-1980" });
-  for (const name of ["1980", "ada", "may 1980", "王小明"]) assert.deepEqual(searchFor(name), { name });
-  for (const patient of ["d077", "0770", "patient:ab"]) assert.deepEqual(searchFor(patient), { patient });
-  assert.deepEqual(searchFor(" "), {});
-});
-
 test("a patient without a name is not shown by number", () => {
   assert.equal(nameIn(people, ann.patient), "Ann Lee");
   assert.equal(nameIn(people, nameless.patient), "Name not on file");
@@ -179,4 +169,23 @@ test("a doctor's name has the characters that an identity can have", () => {
   assert.equal(doctorsName("王"), "", "it takes Latin letters");
   assert.equal(doctorsName("<img src=x>"), "img-src-x");
   assert.equal(doctorsName("x".repeat(99)).length, 64);
+});
+
+test("a doctor can be invited under a name that another hospital uses", () => {
+  const doctors = [
+    { doctor: "doctor:dr-chen#1", hospital: "hospital:h2#1" },
+    { doctor: "doctor:dr-lee#1", hospital: "hospital:h1#1" },
+  ];
+  const names = ["dr-chen", "dr-lee", "dr-che"].map((one) => signInName(one, { identity: "hospital:h1#1", doctors }));
+  assert.deepEqual(names, ["dr-chen.h1", "dr-lee", "dr-che"]);
+});
+
+test("the staff log has words for every change that the console or the demo makes", async () => {
+  const types = await readFile(new URL("../src/api_types.ts", import.meta.url), "utf8");
+  const changes = [...types.matchAll(/input: HospitalInputs\["(.+?)"\].*writes: true/g)].map(([, name]) => name);
+  assert.ok(changes.includes("name-doctor"));
+  assert.deepEqual(
+    [...changes, "token make", "init"].filter((one) => !actionWord(one)),
+    [],
+  );
 });

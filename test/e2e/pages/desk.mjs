@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '../../../tools/demo/story.mjs';
 import { formula, markup } from './person.mjs';
+import { desk } from './town.mjs';
 
 // Serves an empty folder while `work` has its page.
 async function onNewComputer(net, like, party, name, work) {
@@ -113,13 +114,12 @@ async function findRecord(clerk) {
   await clerk.follow('Records');
   await clerk.field('Doctor').selectOption('doctor:dr-okafor.h4#1');
   await clerk.fill('Word in the title', formula);
-  await clerk.press('Find');
   await clerk.sees('1 record');
   await clerk.sees(formula);
   await clerk.look();
 }
 
-async function dismiss(clerk) {
+async function dismiss(net, clerk) {
   await clerk.follow('Doctors');
   await clerk.sees('Works here, with a licence until');
   await clerk.look();
@@ -129,6 +129,13 @@ async function dismiss(clerk) {
   await clerk.press('Reinstate');
   await clerk.confirm('Reinstate');
   await clerk.sees('Works here, with a licence until');
+
+  // The open page follows what a colleague does.
+  const dismissed = clerk.page.getByText(clerk.reads('Dismissed'), { exact: true });
+  await net.of(desk, 'hospital', 'revoke', '--doctor', 'dr-okafor.h4');
+  await dismissed.waitFor();
+  await net.of(desk, 'hospital', 'reinstate', '--doctor', 'dr-okafor.h4');
+  await dismissed.waitFor({ state: 'detached' });
 }
 
 // Another hospital has begun; the clerk joins in and thinks better of it. Then the hospital's key is replaced.
@@ -155,7 +162,7 @@ async function decideOnMembers(net, clerk) {
 // hospital gives its word about members.
 export async function atTheDesk(net, { clerk }) {
   await findRecord(clerk);
-  await dismiss(clerk);
+  await dismiss(net, clerk);
   await inviteDoctor(net, clerk);
   await invitePatient(net, clerk);
   await decideOnMembers(net, clerk);

@@ -51,7 +51,7 @@ struct PatientsInput {
 
   void declare(const Command& command) {
     const Option by_prefix = command.add_option("--patient", patient, "Only this patient: a patient id or its prefix"_t);
-    const Option by_name = command.add_option("--name", name, "The beginnings of a name's words or of a birth date: lee ann 1950-03"_t);
+    const Option by_name = command.add_option("--name", name, "Search by name, date of birth or medical record number: lee ann 1950-03"_t);
     const Option limit = command.add_option("--most", paging.most, "Show at most this many patients"_t).positive();
     paging.declare(command, limit);
     Option by_id = command.add_option("--id", ids, "Only the patients with these whole ids"_t);
@@ -296,8 +296,9 @@ Result<Reported<HospitalErasure>> order_erasure(Desk& desk, const roles::EraseRe
   TRY(report.output.order, std::move(order));
   if (!report.output.order) return report;
   report.output.patient = report.output.order->patient;
-  report.say(desk.say("The record is hidden from doctors, even in an emergency. To undo this: caduceus hospital cancel-order --order {0}"_t,
-                      {report.output.order->order}));
+  report.say(desk.say(
+      "Doctors cannot open the record, even in an emergency, but may still see its title and keywords. To undo this: caduceus hospital cancel-order --order {0}"_t,
+      {report.output.order->order}));
   return report;
 }
 
