@@ -133,6 +133,17 @@ std::size_t describe_episode(const WriteSet& step, EmergencyEpisode& episode) {
   return rows + reviews.size();
 }
 
+bool repeats_last_review(const WriteSet& step, const EmergencyEpisode& episode, EmergencyReview review) {
+  return std::ranges::all_of(episode.acts.items, [&](const EmergencyAct& act) {
+    std::map<std::uint64_t, EmergencyReview> reviews;
+    step.for_each_under(emergency_reviews, act.htxu,
+                        [&](const auto& key, const EmergencyReview& one) { reviews.emplace(key.second, one); });
+    if (reviews.empty()) return false;
+    review.time = reviews.rbegin()->second.time;
+    return encode(review) == encode(reviews.rbegin()->second);
+  });
+}
+
 }  // namespace
 
 void note_emergency_act(WriteSet& step, const Identity& doctor, const Identity& hospital, const EmergencyAct& act) {
@@ -216,6 +227,7 @@ ReviewOutcome review_emergency(WriteSet& step, ReviewEmergency order, std::uint6
   if (!found) return ReviewOutcome::no_such_emergency;
   EmergencyEpisode& episode = *found;
   if (order.acts_seen && *order.acts_seen != episode.acts.items.size()) return ReviewOutcome::has_changed;
+  if (repeats_last_review(step, episode, order.review)) return ReviewOutcome::kept;
   erase_episode(step, episode);
   order.review.time = now;
   for (EmergencyAct& act : episode.acts.items) {

@@ -25,7 +25,8 @@ bool note_disputed(WriteSet& step, const Identity& doctor, const Bytes32& htxu, 
 // Returns the one emergency whose id begins so.
 [[nodiscard]] std::optional<EmergencyEpisode> find_episode(const WriteSet& step, ByteView id);
 
-// Adds a review; earlier ones stay. REQUIRES: `number` is higher than that of any earlier review.
+// Adds a review, unless it repeats the last one of every request; earlier ones stay.
+// REQUIRES: `number` is higher than that of any earlier review.
 [[nodiscard]] ReviewOutcome review_emergency(WriteSet& step, ReviewEmergency order, std::uint64_t number, Time now);
 
 }  // namespace caduceus::roles

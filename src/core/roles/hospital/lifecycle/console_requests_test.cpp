@@ -169,6 +169,21 @@ TEST(EmergencyReviews, CoverOnlyWhatTheReviewerSawAndAreAllKept) {
   EXPECT_TRUE(flagged.reviews.items[0].is_justified);
 }
 
+TEST(EmergencyReviews, AreKeptOnceWhenSentAgain) {
+  ConsoleWorld world;
+  const auto kept_after = [&](bool is_justified) {
+    EXPECT_EQ(world.review(0, is_justified), ReviewOutcome::kept);
+    return world.list(ListEmergencies{}).at(0).reviews.items.size();
+  };
+  world.log(world.commit(EmergencyKind::open), "ann");
+  EXPECT_EQ(kept_after(true), 1U);
+  EXPECT_EQ(kept_after(true), 1U);
+  EXPECT_EQ(kept_after(false), 2U);
+  EXPECT_EQ(kept_after(true), 3U);
+  world.log(world.commit(EmergencyKind::read), "ann");
+  EXPECT_EQ(kept_after(true), 4U);
+}
+
 TEST(ConsoleLists, GoOnAfterAMissingLogEntryAndNameItOnce) {
   ConsoleWorld world;
   world.log(world.commit(EmergencyKind::open), "ann");
