@@ -50,8 +50,15 @@ async function fromYesToChart(person) {
   await look(person, 'new', false);
   await person.follow('Ask for records');
   await look(person, 'ask');
+  // The first answer is lost, and the doctor presses again after a reload.
+  await person.page.route('**/doctor/ask', (route) => route.fetch().then(() => route.abort()), { times: 1 });
+  await person.press('Send');
+  await person.page.locator('form [role=alert]').waitFor();
+  await person.page.reload();
+  await person.sees('Draft saved in this browser.');
   await person.press('Send');
   await person.sees('No answer yet');
+  assert.equal((await net.of(doctor, 'doctor', 'grants')).questions.length, 1);
   await person.follow('Patients');
   await sayYes(net, patient);
   await person.page.reload();
@@ -208,7 +215,32 @@ async function shortForms(person) {
     JSON.stringify(names(own.medicines)),
   );
   assert.deepEqual((await net.call('emr', 'import', net.path('ips.json'), '--out', net.path('ips'))).refused, []);
-  assert.deepEqual((await net.of(doctor, 'doctor', 'draft', 'list')).drafts, []);
+  await eventually('no draft is left', async () => (await net.of(doctor, 'doctor', 'draft', 'list')).drafts.length === 0);
+}
+
+async function eachActionHasItsDraft(person) {
+  const reason = person.page.locator('.form-panel input[type=text]');
+  const stop = async (name) => {
+    const button = person.button(`Stop this medicine: ${name}`);
+    if (!(await button.isVisible())) await openByKeyboard(person, 'medicines', name);
+    await button.click();
+    await person.page.locator('.form-panel .headline', { hasText: name }).waitFor();
+  };
+  const reasons = { Aspirin: 'bleeding', Betahistine: 'no effect' };
+  for (const [name, text] of Object.entries(reasons)) {
+    await stop(name);
+    assert.equal(await reason.inputValue(), '');
+    await reason.fill(text);
+  }
+  await person.sees('Draft saved.');
+  await person.page.reload();
+  for (const [name, text] of Object.entries(reasons)) {
+    await rowOf(person, 'medicines', name).waitFor();
+    await stop(name);
+    assert.equal(await reason.inputValue(), text);
+    await person.press('Discard');
+  }
+  await eventually('the drafts are deleted', async () => (await net.of(doctor, 'doctor', 'draft', 'list')).drafts.length === 0);
 }
 
 async function printChart(person) {
@@ -257,10 +289,13 @@ async function whenItCannotBeDelivered(person) {
   await person.fill('Allergic to', 'Iodine');
   await person.press('Sign');
   await person.sees('Signed and kept');
-  await person.page.reload();
-  await person.sees('not sent yet');
+  const later = await person.another(net.linkOf(doctor));
+  await later.page.goto(person.page.url());
+  await later.sees('not sent yet');
   await net.start('h4');
-  await person.seesNoMore('not sent yet');
+  await later.seesNoMore('not sent yet');
+  await person.sees('Signed, and in the chart.');
+  await person.seesNoMore('Signed and kept');
   assert.equal((await agent('timeline', '--search', 'iodine')).records.length, 1);
 }
 
@@ -274,8 +309,10 @@ await runAndReset(net, async () => {
       viewport: { width: 1366, height: 850 },
       timezoneId: 'Asia/Shanghai',
     });
-    for (const step of [fromYesToChart, tenYearsOfOneTest, signNote, searchTimeline, shortForms, focusStaysWithItsMedicine, printChart])
+    for (const step of [fromYesToChart, tenYearsOfOneTest, signNote, searchTimeline, shortForms, focusStaysWithItsMedicine])
       await step(person);
+    await eachActionHasItsDraft(person);
+    await printChart(person);
     await inChineseOnAPhone(browser);
     await afterRevocation(person);
     await whenItCannotBeDelivered(person);

@@ -28,9 +28,11 @@ class House extends Devnet {
     mkdirSync(this.path('doctors'), { recursive: true });
     this.makeCertificate(90);
     await this.up();
+    await this.of('pat-a', 'patient', 'visit', '--hospital', hospital);
+    await this.of(doctor, 'doctor', 'meet', '--patient', this.path('pat-a', 'card'), '--name', 'Nora Vik');
     symlinkSync(this.path(doctor), this.path('doctors', doctor));
     writeFileSync(this.path('words'), `${passphrase}\n`);
-    await this.call('hospital', 'clerk', '--dir', this.path(hospital), '--name', 'ann', '--new-passphrase-file', this.path('words'));
+    for (const name of ['ann', 'bob']) await this.call('hospital', 'clerk', '--dir', this.path(hospital), '--name', name, '--new-passphrase-file', this.path('words'));
     await this.call('doctor', 'change-passphrase', '--dir', this.path(doctor), ...this.words, '--new-passphrase-file', this.path('words'));
   }
 }
@@ -80,28 +82,73 @@ async function aClerk() {
   await inAnotherTab.getByText('Sign in to the staff portal').waitFor();
 }
 
+async function expectNotInStorage(person, text) {
+  const stored = await person.page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]));
+  expect(!stored.includes(text), `the browser stores "${text}" unencrypted`);
+}
+
 async function aKeptForm() {
   const ann = await comes();
   const endSession = async () => {
     await ann.page.evaluate(() => fetch('/api/v1/house/sign-out', { method: 'POST' }));
-    await ann.page.getByText('Your form is kept').waitFor();
-    expect(!(await ann.page.locator('nav').isVisible()), 'the page is shown without a session');
-  };
-  const signInOver = async (name) => {
-    await ann.page.getByLabel('Your name here').fill(name);
-    await ann.page.locator('input[type=password]').fill(passphrase);
-    await ann.page.keyboard.press('Enter');
-    await ann.page.locator('nav').waitFor();
+    await ann.sees('Unfinished forms are kept');
+    await expectNotInStorage(ann, 'Rosa');
   };
   await signsIn(ann, 'ann');
   await ann.follow('Invite a patient');
   await ann.fill("Patient's name", 'Rosa Lindqvist');
+  await ann.sees('Draft saved in this browser.');
+  await ann.look();
   await endSession();
-  await signInOver('ann');
+  await signsIn(ann, 'bob');
+  await ann.field("Patient's name").waitFor();
+  await ann.look();
+  expect((await ann.field("Patient's name").inputValue()) === '', 'another person sees the form');
+  await ann.fill("Patient's name", 'Walter Gruen');
+  await endSession();
+  await signsIn(ann, 'ann');
+  await ann.sees('Draft saved in this browser.');
   expect((await ann.field("Patient's name").inputValue()) === 'Rosa Lindqvist', 'the form is lost');
-  await endSession();
-  await signInOver(doctor);
-  expect((await ann.page.getByLabel("Patient's name").count()) === 0, 'another person sees the form');
+
+  // The second click comes when the first has been answered, on whatever is there by then.
+  await ann.press('Make the invitation');
+  const another = ann.button('Another invitation');
+  await another.dispatchEvent('click', { detail: 2 });
+  await ann.look();
+  expect(await another.isVisible(), 'the second click of a double click has pressed a button');
+  await another.click();
+  expect((await ann.field("Patient's name").inputValue()) === '', 'a form that was sent comes back');
+}
+
+async function aNoteInAnOutage() {
+  const opensChart = async () => {
+    const person = await comes({ width: 1280 });
+    await signsIn(person, doctor);
+    await person.follow('Nora Vik');
+    return person;
+  };
+  const expectNote = async (person, text) => expect((await person.page.locator('textarea').inputValue()) === text, `the note is not "${text}"`);
+  const first = await opensChart();
+  const account = await first.page.locator('.account .who').boundingBox();
+  expect(account.height < 80, `the doctor's name takes ${account.height} pixels`);
+  await first.press('Write a note');
+  await first.page.locator('textarea').fill('Dizzy.');
+  await first.sees('Draft saved.');
+  await net.daemon(hospital).stop();
+  await first.page.locator('textarea').fill('Dizzy since Monday.');
+  await first.sees("The hospital's server does not answer");
+  await first.sees('Draft saved in this browser.');
+  await net.start(hospital);
+  await first.sees('Unfinished forms are kept');
+  await expectNotInStorage(first, 'Dizzy');
+  await signsIn(first, doctor);
+  await expectNote(first, 'Dizzy since Monday.');
+
+  // Signing out waits for a slow save, so another computer has the last words.
+  await first.page.route('**/draft-save', (route) => setTimeout(() => route.continue().catch(() => {}), 500));
+  await first.page.locator('textarea').fill('Dizzy since Monday. No palpitations.');
+  await signsOut(first);
+  await expectNote(await opensChart(), 'Dizzy since Monday. No palpitations.');
 }
 
 async function aNewcomer() {
@@ -119,8 +166,17 @@ async function aNewcomer() {
   await begins(elsewhere);
   await he.sees('h1');
   await begins(invitation);
+  await he.sees('您的登录名是 dr-new.h4');
+  await he.look();
+  await he.follow('前往您的页面');
   await he.link(/new/i).first().waitFor();
   await he.look();
+  await he.go('emergency');
+  await he.sees('紧急访问 PIN');
+  await he.look();
+  for (const field of await he.page.locator('.card.warning input').all()) await field.fill('246810');
+  await he.press('设置 PIN');
+  await he.page.locator('.urgent input[type=password]').waitFor();
 }
 
 async function aSecurityKey() {
@@ -131,7 +187,6 @@ async function aSecurityKey() {
   const { authenticatorId } = await devtools.send('WebAuthn.addVirtualAuthenticator', { options });
   await signsIn(he, doctor);
   await he.follow('Okafor');
-  await he.unfold('Your name here');
   await he.sees(`You are signed in as ${doctor}`);
   await he.unfold('Add a security key');
   await he.fill('How do you call it?', 'blue <b>key</b>');
@@ -179,7 +234,6 @@ async function aRequiredKey() {
   await ann.page.route('**/house/session', (route) => route.fulfill({ json: { ends_in: 4000, warning: 'Your session ends' } }));
   await ann.page.reload();
   await ann.page.getByText('Your session ends').waitFor();
-  await ann.page.locator('#face[inert]').waitFor();
 }
 
 async function whatTheEngineerSees() {
@@ -196,6 +250,7 @@ try {
   browser = await openBrowser();
   await step('a clerk signs in and out', aClerk);
   await step('a form outlasts its session', aKeptForm);
+  await step('a note outlasts an outage and a sign-out', aNoteInAnOutage);
   await step('a newcomer begins', aNewcomer);
   await step('a security key', aSecurityKey);
   await step('a required security key', aRequiredKey);

@@ -26,6 +26,7 @@ export interface Me {
   person?: string; // who signed in to the admin console
   role?: string; // in the admin console
   operations?: string[]; // that the role allows
+  draft_key?: string; // encrypts this person's drafts in the browser
 }
 
 // The operations of a party by name: what goes in, and what comes out.

@@ -91,17 +91,10 @@ async function listen(): Promise<never> {
   }
 }
 
-let keepsPage = () => false;
-
-// While `keeps` returns true, an ended session is treated as a lost connection, which leaves the page as it is.
-export function keepPageIf(keeps: () => boolean): void {
-  keepsPage = keeps;
-}
-
 // Begins to listen. The tab that has the lock listens for all; when it is closed, the next one does.
 export function startEvents(): void {
   onUnanswered((error) => {
-    const now = error.status === 401 && !keepsPage() ? "locked" : "gone";
+    const now = error.status === 401 ? "locked" : "gone";
     if (connection !== now) hear({ connection: now });
     trying ??= tryAgain().finally(() => (trying = undefined));
   });

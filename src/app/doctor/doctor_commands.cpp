@@ -16,6 +16,7 @@
 #include "client/doctor/session/access_tokens.h"
 #include "client/doctor/session/doctor_folder.h"
 #include "client/doctor/session/received_content.h"
+#include "core/crypto/primitives/hash.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
 #include "host/store/public_file.h"
@@ -194,6 +195,9 @@ Pages<DoctorSession> doctor_pages() {
   pages.content = [](DoctorSession& session, const std::string& what) { return received_content(session, what); };
   pages.is_content_here = true;
   pages.record_key = [](DoctorSession& session) -> const SecretKey& { return session.copies_key(); };
+  pages.draft_key = [](DoctorSession& session) {
+    return derive_key(KeyHash::hsk, "drafts", {session.chains().member().table_key().expose()});
+  };
   pages.readers = {reading_operations, check_reading_call, content_for_reading};
   pages.round = [](DoctorSession& session) { return untyped(session.language(), sync_round(session)); };
   return pages;

@@ -128,6 +128,7 @@ void add_others(json& paths) {
                                                                              {"version", text},
                                                                              {"account", text},
                                                                              {"role", text},
+                                                                             {"draft_key", text},
                                                                              {"operations", {{"type", "array"}, {"items", text}}}}}})}};
   paths["/api/v1/events"]["get"] = {{"operationId", "events"},
                                     {"summary", "\"news\": something came or changed, ask again; \"progress\": how far long work is"},

@@ -8,6 +8,7 @@
 #include "client/operation/report.h"
 #include "core/base/shown_text.h"
 #include "core/base/version.h"
+#include "core/crypto/primitives/hash.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
 #include "servers/http/page_responses.h"
@@ -259,6 +260,8 @@ HttpResponse PageService::describe_session(const HttpRequest& request) const {
   json me{{"party", name(who.role)}, {"identity", to_string(who)}, {"name", who.name.value}, {"version", release_version()}};
   if (settings_.is_in_house) me["house"] = true;
   if (request.only_reads) me["only_reads"] = true;
+  // Single sign-on must not open what was typed with the passphrase.
+  if (served_.draft_key) me["draft_key"] = to_hex(mac(*served_.draft_key, {as_bytes(request.only_reads ? "reader" : "author")}));
   if (settings_.role.empty()) return json_response(me);
   if (!settings_.person.empty()) me["person"] = settings_.person;
   if (!settings_.allows(LeastRole::clerk)) me["read_only"] = true;

@@ -74,6 +74,8 @@ struct Pages {
   std::function<Result<Report>(S&)> round;
   // Returns the key that encrypts the uploads which a page calls records, and with which the operations read them.
   const SecretKey& (*record_key)(S&) = nullptr;
+  // Returns a key that only this person's sessions have. The key of their drafts in a browser follows from it.
+  SecretKey (*draft_key)(S&) = nullptr;
   // Says what a request that `only_reads` may have. By default it is refused everything.
   struct Readers {
     std::span<const std::string_view> operations{};
@@ -124,6 +126,7 @@ class PageService final : public HttpService {
       served.reader_content = [&session, content = readers.content](const std::string& what) { return content(session, what); };
     }
     if (pages.record_key != nullptr) served.record_key = &pages.record_key(session);
+    if (pages.draft_key != nullptr) served.draft_key = pages.draft_key(session);
     if (pages.round) served.round = [&session, round = pages.round] { return round(session); };
     return std::unique_ptr<PageService>(new PageService(std::move(served), std::move(settings), server));
   }
@@ -169,6 +172,7 @@ class PageService final : public HttpService {
     std::function<Result<void>(const CommandDescription&)> check_reader{};
     std::function<Result<RecordContent>(const std::string&)> reader_content{};
     const SecretKey* record_key = nullptr;
+    std::optional<SecretKey> draft_key{};
   };
 
   PageService(Served served, PageSettings settings, HttpServer& server);

@@ -142,6 +142,12 @@ export async function readerBesideThePassphrase(net) {
   const full = await new BareBrowser(net).signIn('dr-lee');
   const written = await full.call('note', { known, text: 'Seen on the ward' });
   assert.equal(written.status, 200, written.text);
+  assert.notEqual((await reader.me()).json.draft_key, (await full.me()).json.draft_key);
+  isRefused(
+    await full.call('draft-save', { known, form: 'note', text: 'Left in a tab', author: 'doctor:dr-chen.h2#1' }),
+    409,
+    'another doctor',
+  );
   await onlyReads(net, reader);
   isRefused(await full.call('note', { known, text: 'In a frame' }, { 'x-in-frame': '1' }), 403, needsPassphrase);
   assert.equal((await full.call('backup', { out: 'all.backup' })).status, 200);

@@ -1,6 +1,7 @@
 // Makes invitations: one kind of code for a new or a registered patient, and one for a doctor.
 import { useState } from "preact/hooks";
 import type { MadeInvitation as Invitation, NamesakeRow } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { plainName } from "../doctor/identity.ts";
 import { formatDay, formatTime } from "../format.ts";
 import { directory, doctorName, listedDoctor } from "../names.ts";
@@ -28,18 +29,17 @@ export function InvitePatient() {
 // The name searches the register while it is typed.
 function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string) => void }) {
   const people = usePeople();
-  const [name, setName] = useState("");
-  const [born, setBorn] = useState("");
-  const [appointment, setAppointment] = useState<Appointment>();
-  const { fields: numberFields, number } = useNumberFields();
+  const draft = useDraft("invite-patient");
+  const [name, setName] = draft.field("name", "");
+  const [born, setBorn] = draft.field("born", "");
+  const [appointment, setAppointment] = draft.field<Appointment | undefined>("appointment", undefined);
+  const { fields: numberFields, number } = useNumberFields(draft);
   const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
   const meant = useMeant(useSettled(name));
   const registered = (meant.found ?? []).filter((one) => !one.replaced_by);
   const person = { "known-as": name.trim(), born: born || undefined };
-  const invite = async (yes?: true) => {
-    const { report } = await call("invite", { role: "patient", ...person, number, ...appointment, yes });
-    onMade(report, name);
-  };
+  const invite = (yes?: true) =>
+    draft.send(async () => onMade((await call("invite", { role: "patient", ...person, number, ...appointment, yes })).report, name));
   const check = async () => {
     const found = (await call("namesakes", person)).report.namesakes;
     return found.length > 0 ? setNamesakes(found) : invite();
@@ -52,17 +52,18 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
         {numberFields}
         {registered.length > 0 && (
           <Card title={say("pick_registered")}>
-            <RegisteredPatients of={registered} people={people} />
+            <RegisteredPatients of={registered} people={people} onPick={draft.discard} />
             {meant.hasMore && <p class="quiet">{say("more_match")}</p>}
           </Card>
         )}
         <OptionalAppointment label={say("has_representative")} born={born} value={appointment} onValue={setAppointment} />
         {!appointment && <OwnPhoneTick born={born} />}
       </Form>
+      {draft.note}
       {namesakes.length > 0 && (
         <Dialog title={say("namesake")} onClose={() => setNamesakes([])}>
           <Notice tone="warning">{say("namesake_why")}</Notice>
-          <RegisteredPatients of={namesakes} people={people} />
+          <RegisteredPatients of={namesakes} people={people} onPick={draft.discard} />
           <div class="actions">
             <Button onPress={() => invite(true)}>{say("invite_anyway")}</Button>
           </div>
@@ -72,9 +73,9 @@ function PatientForm({ onMade }: { onMade: (invitation: Invitation, name: string
   );
 }
 
-function RegisteredPatients({ of, people }: { of: readonly { patient: string }[]; people: People }) {
+function RegisteredPatients({ of, people, onPick }: { of: readonly { patient: string }[]; people: People; onPick: () => void }) {
   const row = ({ patient }: { patient: string }) => (
-    <a class="row" href={addressOf("patients", "invite", patient)}>
+    <a class="row" href={addressOf("patients", "invite", patient)} onClick={onPick}>
       <strong dir="auto">{nameAndBirth(people, patient)}</strong>
       <span class="quiet">{say("count", { n: people.get(patient)?.records ?? 0 })}</span>
     </a>
@@ -87,9 +88,10 @@ export function InviteRegistered({ patient }: { patient: string }) {
   const name = nameIn(people, patient);
   const { born = "", representative } = people.get(patient) ?? {};
   const acting = representative?.ended ? undefined : representative;
-  const [appointment, setAppointment] = useState<Appointment>();
-  const { fields: numberFields, number } = useNumberFields();
-  const [reason, setReason] = useState("");
+  const draft = useDraft(`invite ${patient}`);
+  const [appointment, setAppointment] = draft.field<Appointment | undefined>("appointment", undefined);
+  const { fields: numberFields, number } = useNumberFields(draft);
+  const [reason, setReason] = draft.field("reason", "");
   const [isSeen, setSeen] = useState(false);
   const [invitation, setInvitation] = useState<Invitation>();
   const invite = async () => {
@@ -99,7 +101,7 @@ export function InviteRegistered({ patient }: { patient: string }) {
   if (invitation) return <HandOver of={invitation} name={name} next={() => go("patients", "invite")} />;
   return (
     <Page title={say("readmit_of", { name })} up={["patients", patient]} lead={say("readmit_why")}>
-      <Form send={say("make_invitation")} onSend={invite}>
+      <Form send={say("make_invitation")} draft={draft} onSend={invite}>
         <Facts of={[[say("born"), born && formatDay(born)]]} />
         {representative && <ManagedBy of={representative} />}
         {acting && <p>{say("representation_stays")}</p>}
@@ -116,24 +118,24 @@ export function InviteRegistered({ patient }: { patient: string }) {
 
 export function InviteDoctor() {
   const [invitation, setInvitation] = useState<Invitation>();
-  const [typed, setTyped] = useState("");
+  const draft = useDraft("invite-doctor");
+  const [typed, setTyped] = draft.field("typed", "");
   const name = doctorsName(typed);
   const isAlike = (doctor: string) => doctorsName(listedDoctor(doctor)?.name.en ?? "").replace(/^dr\W+/, "") === name.replace(/^dr\W+/, "");
   const namesake = name && directory.doctors.find((one) => one.hospital === directory.identity && isAlike(one.doctor));
-  const [edited, setEdited] = useState<DoctorProfile>();
+  const [edited, setEdited] = draft.field<DoctorProfile | undefined>("edited", undefined);
   const profile = { "full-name": typed === name ? "" : typed, ...edited };
   // Choosing a profession first must not stop the full name from following what is typed.
   const edit = (next: DoctorProfile) => setEdited(next.profession === profile.profession ? next : { ...edited, profession: next.profession });
   const invite = async () => {
     if (!name) throw new Error(say("letters_wanted"));
     setInvitation((await call("invite", { role: "doctor", name, ...profile })).report);
-    setEdited(undefined);
   };
   if (invitation)
     return <HandOver of={invitation} name={doctorName(invitation.identity)} next={() => setInvitation(undefined)} />;
   return (
     <Page title={say("invite_doctor")} up={["doctors"]} lead={say("invite_doctor_why")}>
-      <Form send={say("make_invitation")} onSend={invite}>
+      <Form send={say("make_invitation")} draft={draft} onSend={invite}>
         <TextField label={say("his_name")} hint={say("his_name_hint")} required value={typed} onValue={setTyped} />
         {name && name !== typed && <p>{tell("will_be_called", { name: <strong>{name}</strong> })}</p>}
         {namesake && <Notice tone="warning">{tell("doctor_exists", { name: doctorName(namesake.doctor) })}</Notice>}

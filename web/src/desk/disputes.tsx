@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import type { HospitalDisputeRow } from "../api_types.ts";
 import { plainName } from "../doctor/identity.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatAge, formatDate, formatTime } from "../format.ts";
 import { doctorName } from "../names.ts";
 import { Button, Details, Dialog, Facts, Form, Notice, TextField } from "../parts/index.ts";
@@ -83,7 +84,8 @@ function Disputed({ of, people }: { of: HospitalDisputeRow; people: People }) {
 }
 
 function AnswerForm({ of, close }: { of: HospitalDisputeRow; close: () => void }) {
-  const [words, setWords] = useState("");
+  const draft = useDraft(`answer ${of.dispute}`);
+  const [words, setWords] = draft.field("words", "");
   const [isWaiting, setWaiting] = useState(false);
   const answer = async () => {
     const { report } = await call("answer", { dispute: of.dispute, words });
@@ -92,7 +94,7 @@ function AnswerForm({ of, close }: { of: HospitalDisputeRow; close: () => void }
   };
   if (isWaiting) return <Notice>{say("answer_waits")}</Notice>;
   return (
-    <Form send={say("send_answer")} onSend={answer}>
+    <Form send={say("send_answer")} draft={draft} onSend={answer}>
       <TextField
         label={say("your_answer")}
         hint={say("your_answer_hint")}

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { upload } from "../api.ts";
 import type { LicensedDoctorRow as Doctor } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { folded } from "../folding.ts";
 import { formatDate } from "../format.ts";
 import { doctorName, doctorSpeciality } from "../names.ts";
@@ -121,7 +122,8 @@ function Confirm({ what, doctor, close }: { what: Change; doctor: Doctor; close:
 // A licence by hand: for a doctor who has another computer.
 function Licence({ close }: { close: () => void }) {
   const [file, setFile] = useState<File>();
-  const [device, setDevice] = useState("");
+  const draft = useDraft("hire");
+  const [device, setDevice] = draft.field("device", "");
   const [made, setMade] = useState("");
   const hire = async () => {
     if (!file) throw new Error(say("which_file"));
@@ -138,7 +140,7 @@ function Licence({ close }: { close: () => void }) {
           </Details>
         </Notice>
       ) : (
-        <Form send={say("give_licence")} onSend={hire}>
+        <Form send={say("give_licence")} draft={draft} onSend={hire}>
           <p>{say("new_licence_why")}</p>
           <FileField label={say("public_file")} hint={say("public_file_hint")} onFiles={([one]) => setFile(one)} />
           <TextField

@@ -1,6 +1,7 @@
 // The errors that patients have reported in their records, the oldest first, and the hospital's answers.
 import { useState } from "preact/hooks";
 import type { ErrorWorkRow } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatAge, formatDate, formatTime } from "../format.ts";
 import { Button, Dialog, Facts, Form, Loading, Notice, TextField, Troubles } from "../parts/index.ts";
 import { RecordAuthor } from "../records/origin.tsx";
@@ -83,9 +84,10 @@ function ReportTable({ people, ...table }: ListInput & { name: string; empty: st
 }
 
 function AnswerForm({ report, close }: { report: string; close: () => void }) {
-  const [words, setWords] = useState("");
+  const draft = useDraft(`answer-report ${report}`);
+  const [words, setWords] = draft.field("words", "");
   return (
-    <Form send={sayDesk("send_answer")} onSend={() => call("answer-report", { report, words }).then(close)}>
+    <Form send={sayDesk("send_answer")} draft={draft} onSend={() => call("answer-report", { report, words }).then(close)}>
       <Notice>{say("ask_author")}</Notice>
       <TextField
         label={sayDesk("your_answer")}

@@ -1,6 +1,7 @@
 // Counts what the hospital's systems have sent. A hospital without any sees nothing.
 import { useState } from "preact/hooks";
 import type { FeedRow } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatAge, formatTime } from "../format.ts";
 import { Button, Dialog, Form, Loading, TextField, Troubles } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
@@ -46,13 +47,14 @@ function LastMessage({ of }: { of: FeedRow }) {
 
 function FeedDialog({ of: { source, silence_minutes }, close }: { of: FeedRow; close: () => void }) {
   const { report, error } = useReport("feeds", { source, journal: true });
-  const [minutes, setMinutes] = useState(String(silence_minutes));
+  const draft = useDraft(`watch-feed ${source}`);
+  const [minutes, setMinutes] = draft.field("minutes", String(silence_minutes));
   const mayChange = useMay("watch-feed");
   const save = () => call("watch-feed", { source, minutes: Number(minutes) }).then(close);
   return (
     <Dialog title={source} onClose={close}>
       {mayChange && (
-        <Form send={say("feed_set_limit")} onSend={save}>
+        <Form send={say("feed_set_limit")} draft={draft} onSend={save}>
           <TextField
             label={say("feed_limit")}
             hint={say("feed_limit_hint")}

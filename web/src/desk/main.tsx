@@ -1,7 +1,8 @@
 // The admin console, for a hospital's clerks and privacy officers.
 import "./style.css";
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { keepDrafts } from "../drafts/use_draft.tsx";
+import { watchSession } from "../house/session_watch.tsx";
 import { hospitalName } from "../names.ts";
 import { Loading, Page, Shell, start } from "../parts/index.ts";
 import { say as sayAudit } from "../words/audit.ts";
@@ -71,17 +72,6 @@ function Desk() {
   );
 }
 
-// Without its script, the page reloads when the session ends.
-function FormKeeper() {
-  const account = useAccount()?.account;
-  const [loaded, setLoaded] = useState<typeof import("../house/sign_in_again.tsx")>();
-  useEffect(() => void import("../house/sign_in_again.tsx").then(setLoaded, () => {}), []);
-  return loaded && account ? <loaded.KeptForm account={account} /> : null;
-}
-
-start(() => (
-  <>
-    <Desk />
-    <FormKeeper />
-  </>
-));
+start(() => <Desk />);
+watchSession();
+keepDrafts();

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { type Answer, upload } from "../api.ts";
 import type { ConsortiumMembers as Membership, MemberMotionRow as Motion } from "../api_types.ts";
+import { type FormDraft, useDraft } from "../drafts/use_draft.tsx";
 import { formatDate, formatList, formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import {
@@ -193,15 +194,16 @@ interface QuestionInput {
   title: string;
   send: string;
   kind?: "danger";
+  draft?: FormDraft;
   work: () => Promise<Said>;
   close: Close;
   children: ComponentChildren;
 }
 
-function Question({ title, send, kind, work, close, children }: QuestionInput) {
+function Question({ title, send, kind, draft, work, close, children }: QuestionInput) {
   return (
     <Dialog title={title} onClose={() => close()}>
-      <Form send={send} kind={kind} onSend={async () => close(await work())}>
+      <Form send={send} kind={kind} draft={draft} onSend={async () => close(await work())}>
         {children}
       </Form>
     </Dialog>
@@ -262,15 +264,16 @@ function TakeOver({ of, close }: { of: Membership; close: Close }) {
 }
 
 function Rotate({ close }: { close: Close }) {
-  const [when, setWhen] = useState<"now" | "day">("now");
-  const [day, setDay] = useState("");
+  const draft = useDraft("rotate");
+  const [when, setWhen] = draft.field<"now" | "day">("when", "now");
+  const [day, setDay] = draft.field("day", "");
   const tomorrow = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10); // in UTC, as the node counts days
   const options = [
     { value: "now", label: say("now") },
     { value: "day", label: say("on_a_day") },
   ] as const;
   return (
-    <Question title={say("rotate")} send={say("rotate")} work={() => call("rotate", when === "day" ? { on: day } : {})} close={close}>
+    <Question title={say("rotate")} send={say("rotate")} draft={draft} work={() => call("rotate", when === "day" ? { on: day } : {})} close={close}>
       <p>{say("rotate_why")}</p>
       <Choice label={say("when")} value={when} options={options} onValue={setWhen} />
       {when === "day" && <TextField label={say("day")} hint={say("day_hint")} type="date" min={tomorrow} required value={day} onValue={setDay} />}

@@ -1,6 +1,7 @@
 // Enrols a patient without a smartphone, and prints the sheet with the emergency card.
 import { useState } from "preact/hooks";
 import type { NamesakeRow, PaperPatientRow, PaperSheet } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatDate, formatDay, formatTime } from "../format.ts";
 import { directory, hospitalName } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
@@ -16,8 +17,8 @@ import { nameAndBirth, nameIn, usePeople } from "./people.ts";
 import { useNumberFields } from "./record_numbers.tsx";
 import { Work } from "./work.tsx";
 
-const personRow = (one: NamesakeRow | PaperPatientRow, address: string) => (
-  <a class="row" href={address}>
+const personRow = (one: NamesakeRow | PaperPatientRow, address: string, onPick?: () => void) => (
+  <a class="row" href={address} onClick={onPick}>
     <strong dir="auto">{one.known_as || sayDesk("unnamed_patient")}</strong>
     <span class="quiet">{one.born && formatDay(one.born)}</span>
     {"unconfirmed" in one && one.unconfirmed && <span class="label warning">{say("unconfirmed")}</span>}
@@ -36,13 +37,14 @@ export function EnrolOnPaper({ patient }: { patient?: string }) {
 
 function EnrolmentForm({ patient, isOnPaper, lost }: { patient?: string; isOnPaper?: boolean; lost?: PaperPatientRow }) {
   const people = usePeople();
-  const [name, setName] = useState("");
-  const [born, setBorn] = useState(lost?.born ?? "");
-  const [reason, setReason] = useState("");
+  const draft = useDraft(`enrol-on-paper ${patient ?? lost?.patient ?? ""}`);
+  const [name, setName] = draft.field("name", "");
+  const [born, setBorn] = draft.field("born", lost?.born ?? "");
+  const [reason, setReason] = draft.field("reason", "");
   const [isSeen, setSeen] = useState(false);
   const [namesakes, setNamesakes] = useState<NamesakeRow[]>([]);
   const [isOther, setOther] = useState(false);
-  const { fields: numberFields, number } = useNumberFields();
+  const { fields: numberFields, number } = useNumberFields(draft);
   const send = async () => {
     if (!isSeen) throw new Error(sayDesk("see_her_first"));
     const person = { "known-as": name.trim(), born };
@@ -71,7 +73,7 @@ function EnrolmentForm({ patient, isOnPaper, lost }: { patient?: string; isOnPap
           </Details>
         </>
       )}
-      <Form send={say("request")} onSend={send}>
+      <Form send={say("request")} draft={draft} onSend={send}>
         {patient ? (
           <>
             <Facts of={[[sayDesk("patient"), nameAndBirth(people, patient)]]} />
@@ -94,7 +96,11 @@ function EnrolmentForm({ patient, isOnPaper, lost }: { patient?: string; isOnPap
         />
         {namesakes.length > 0 && (
           <Notice tone="warning" title={sayDesk("namesake")}>
-            <List of={namesakes} keyOf={(one) => one.patient} each={(one) => personRow(one, addressOf("patients", "paper", one.patient))} />
+            <List
+              of={namesakes}
+              keyOf={(one) => one.patient}
+              each={(one) => personRow(one, addressOf("patients", "paper", one.patient), draft.discard)}
+            />
             <Tick label={say("other_person")} isTicked={isOther} onTick={setOther} />
           </Notice>
         )}

@@ -1,6 +1,7 @@
 // Patients of the hospital, and what it keeps of each.
 import { useState } from "preact/hooks";
 import type { HospitalPatientRow } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatDate, formatDay } from "../format.ts";
 import { Button, Details, Dialog, Facts, Loading, Page, TextField, Troubles } from "../parts/index.ts";
 import { plainName } from "../doctor/identity.ts";
@@ -125,12 +126,13 @@ export function PatientPage({ patient }: { patient: string }) {
 }
 
 function EditName({ of, close }: { of: Partial<HospitalPatientRow> & { patient: string }; close: () => void }) {
-  const [name, setName] = useState(of.known_as ?? "");
-  const [born, setBorn] = useState(of.born ?? "");
+  const draft = useDraft(`name-patient ${of.patient}`);
+  const [name, setName] = draft.field("name", of.known_as ?? "");
+  const [born, setBorn] = draft.field("born", of.born ?? "");
   const send = () => call("name-patient", { patient: of.patient, "known-as": name.trim(), born: born || undefined });
   return (
     <Dialog title={say("edit_name")} onClose={close}>
-      <ChangeForm send={say("save")} onSend={send} onDone={close}>
+      <ChangeForm send={say("save")} draft={draft} onSend={send} onDone={close}>
         <TextField label={say("her_name")} hint={say("her_name_hint")} required mostBytes={256} value={name} onValue={setName} />
         <TextField label={say("born")} type="date" required={false} value={born} onValue={setBorn} />
       </ChangeForm>

@@ -1,6 +1,7 @@
 // Forms for what the hospital publishes: its own name and contact details, and each doctor's name and speciality.
 import { useState } from "preact/hooks";
 import type { HospitalInputs } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { directory, doctorName, hospitalName, listedDoctor, listedHospital, professionOf } from "../names.ts";
 import { HospitalContact } from "../parts/hospital_contact.tsx";
 import { Button, Card, Dialog, Form, Select, TextField } from "../parts/index.ts";
@@ -58,18 +59,19 @@ export function DoctorProfileFields({
 }
 
 export function DoctorProfileButton({ doctor }: { doctor: string }) {
-  const [draft, setDraft] = useState<DoctorProfile>();
+  const [isOpen, setOpen] = useState(false);
   const { name, speciality } = listedDoctor(doctor) ?? {};
-  const edit = () =>
-    setDraft({ "full-name": name?.en, "full-name-zh": name?.zh, speciality: speciality?.en, "speciality-zh": speciality?.zh });
-  const close = () => setDraft(undefined);
+  const draft = useDraft(`name-doctor ${doctor}`);
+  const present = { "full-name": name?.en, "full-name-zh": name?.zh, speciality: speciality?.en, "speciality-zh": speciality?.zh };
+  const [profile, setProfile] = draft.field<DoctorProfile>("profile", present);
+  const close = () => setOpen(false);
   return (
     <>
-      <Button onPress={edit}>{say("edit_doctor")}</Button>
-      {draft && (
+      <Button onPress={() => setOpen(true)}>{say("edit_doctor")}</Button>
+      {isOpen && (
         <Dialog title={doctorName(doctor)} onClose={close}>
-          <Form send={say("publish")} onSend={() => call("name-doctor", { doctor, ...draft }).then(close)}>
-            <DoctorProfileFields doctor={doctor} value={draft} onValue={setDraft} />
+          <Form send={say("publish")} draft={draft} onSend={() => call("name-doctor", { doctor, ...profile }).then(close)}>
+            <DoctorProfileFields doctor={doctor} value={profile} onValue={setProfile} />
           </Form>
         </Dialog>
       )}
@@ -78,25 +80,28 @@ export function DoctorProfileButton({ doctor }: { doctor: string }) {
 }
 
 export function HospitalProfileCard() {
-  const [draft, setDraft] = useState<Profile>();
+  const [isOpen, setOpen] = useState(false);
+  const draft = useDraft("profile");
   const own = listedHospital(directory.identity);
   if (!own) return null;
   const { hospital, name, address, telephone } = own;
   const isNamed = name.en || name.zh;
-  const edit = () => setDraft({ name: name.en, "name-zh": name.zh, address: address.en, "address-zh": address.zh, telephone });
-  const close = () => setDraft(undefined);
+  const present = { name: name.en, "name-zh": name.zh, address: address.en, "address-zh": address.zh, telephone };
+  const [profile, setProfile] = draft.field<Profile>("profile", present);
+  const edit = () => setOpen(true);
+  const close = () => setOpen(false);
   return (
     <Card title={say("profile")} tone={isNamed ? undefined : "warning"} actions={<Button onPress={edit}>{say("edit_profile")}</Button>}>
       <p dir="auto">{isNamed ? hospitalName(hospital) : say("profile_missing", { name: hospitalName(hospital) })}</p>
       <HospitalContact hospital={hospital} />
-      {draft && (
+      {isOpen && (
         <Dialog title={say("profile")} onClose={close}>
-          <Form send={say("publish")} onSend={() => call("profile", draft).then(close)}>
+          <Form send={say("publish")} draft={draft} onSend={() => call("profile", profile).then(close)}>
             <p>{say("profile_why")}</p>
             <Fields
               mostBytes={{ name: 128, "name-zh": 128, address: 256, "address-zh": 256, telephone: 32 }}
-              value={draft}
-              onValue={setDraft}
+              value={profile}
+              onValue={setProfile}
             />
           </Form>
         </Dialog>

@@ -1,6 +1,7 @@
 // Binds medical record numbers to patients, and lists the merges that staff must check.
 import { useState } from "preact/hooks";
 import type { RecordNumberRow, RefusedMergeRow } from "../api_types.ts";
+import { type FormDraft, useDraft } from "../drafts/use_draft.tsx";
 import { formatDate } from "../format.ts";
 import { Button, Card, Dialog, Notice, Select, TextField, Troubles } from "../parts/index.ts";
 import { say as sayDesk } from "../words/desk.ts";
@@ -14,12 +15,11 @@ import { Table } from "./table.tsx";
 
 // Returns a form's fields for one number, and what was typed as operations take it. A hospital that has declared no
 // system has no fields.
-export function useNumberFields(isRequired = false) {
+export function useNumberFields(draft: FormDraft, isRequired = false) {
   const { report, error } = useReport("numbers", { systems: true });
   const systems = report?.systems ?? [];
-  const [chosen, setChosen] = useState<string>();
-  const [value, setValue] = useState("");
-  const system = chosen ?? systems[0] ?? "";
+  const [system, setChosen] = draft.field("system", systems[0] ?? "");
+  const [value, setValue] = draft.field("number", "");
   const fields = (
     <>
       {error && <Troubles of={{ error }} />}
@@ -86,10 +86,16 @@ export function NumbersCard({ patient }: { patient: string }) {
 }
 
 function AddNumber({ patient, close }: { patient: string; close: () => void }) {
-  const { fields, number } = useNumberFields(true);
+  const draft = useDraft(`bind-number ${patient}`);
+  const { fields, number } = useNumberFields(draft, true);
   return (
     <Dialog title={say("add_number")} onClose={close}>
-      <ChangeForm send={sayDesk("save")} onSend={() => call("bind-number", { patient, number: number?.[0] ?? "" })} onDone={close}>
+      <ChangeForm
+        send={sayDesk("save")}
+        draft={draft}
+        onSend={() => call("bind-number", { patient, number: number?.[0] ?? "" })}
+        onDone={close}
+      >
         {fields}
       </ChangeForm>
     </Dialog>

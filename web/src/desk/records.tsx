@@ -1,6 +1,7 @@
 // Finds a record as people name it: by patient, doctor, day or title. One is erased on order, and then for good.
 import { useState } from "preact/hooks";
 import type { HospitalRecordRow as KeptRecord } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatDate, formatSize, formatTime } from "../format.ts";
 import { plainName } from "../doctor/identity.ts";
 import { titled } from "../doctor/title.ts";
@@ -151,13 +152,15 @@ function RecordTable({ of, people, erase }: { of: readonly KeptRecord[]; people:
 
 // Asks twice: first on whose order, then whether it is the right record.
 function Erase({ record, people, close }: { record: KeptRecord; people: People; close: (isDone: boolean) => void }) {
-  const [reason, setReason] = useState("");
-  const [isAsked, setAsked] = useState(false);
+  const draft = useDraft(`erase ${record.htxm}`);
+  const [reason, setReason] = draft.field("reason", "");
+  const [givenReason, giveReason] = useState("");
+  const isAsked = givenReason !== "";
   const [isSure, setSure] = useState(false);
   const role = useAccount()?.role;
   const erase = async () => {
     if (!isSure) throw new Error(say("tick_first"));
-    return call("erase", { record: record.htxm, reason });
+    return call("erase", { record: record.htxm, reason: givenReason });
   };
   return (
     <Dialog title={say(isAsked ? "erase_really" : "erase_title")} onClose={() => close(false)}>
@@ -167,7 +170,7 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
           [say("patient"), nameIn(people, record.patient)],
           [say("doctor"), <RecordAuthor of={record} />],
           [say("written"), formatTime(record.written)],
-          [say("reason"), isAsked && reason],
+          [say("reason"), givenReason],
         ]}
       />
       <Details summary={say("numbers")}>
@@ -179,12 +182,12 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
         />
       </Details>
       {isAsked ? (
-        <ChangeForm send={sayOrders("order_erasure")} kind="danger" onSend={erase} onDone={() => close(true)}>
+        <ChangeForm send={sayOrders("order_erasure")} kind="danger" draft={draft} onSend={erase} onDone={() => close(true)}>
           <Notice tone="bad">{sayOrders(role === "clerk" ? "erase_if_approved" : "erase_later")}</Notice>
           <Tick label={tell("right_record", { name: nameIn(people, record.patient) })} isTicked={isSure} onTick={setSure} />
         </ChangeForm>
       ) : (
-        <Form send={say("go_on")} onSend={() => setAsked(true)}>
+        <Form send={say("go_on")} onSend={() => giveReason(reason)}>
           <TextField
             label={say("on_whose_order")}
             hint={say("on_whose_order_hint")}
@@ -193,6 +196,7 @@ function Erase({ record, people, close }: { record: KeptRecord; people: People; 
             value={reason}
             onValue={setReason}
           />
+          {draft.note}
         </Form>
       )}
     </Dialog>

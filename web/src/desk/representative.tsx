@@ -1,6 +1,7 @@
 // Records who acts for a patient, and ends that.
 import { useState } from "preact/hooks";
 import type { HospitalPatientRow, RepresentativeName } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { ManagedBy } from "../parts/given_by.tsx";
 import { Button, Card, Choice, Dialog, Notice, Select, TextField, Tick } from "../parts/index.ts";
 import { say } from "../words/desk.ts";
@@ -111,10 +112,11 @@ function presentAppointment({ representative: present, born = "" }: HospitalPati
 }
 
 function RecordDialog({ of, close }: { of: HospitalPatientRow; close: () => void }) {
-  const [appointment, setAppointment] = useState(() => presentAppointment(of));
+  const draft = useDraft(`represent ${of.patient}`);
+  const [appointment, setAppointment] = draft.field("appointment", presentAppointment(of));
   return (
     <Dialog title={say("record_representative")} onClose={close}>
-      <ChangeForm send={say("save")} onSend={() => call("represent", { patient: of.patient, ...appointment })} onDone={close}>
+      <ChangeForm send={say("save")} draft={draft} onSend={() => call("represent", { patient: of.patient, ...appointment })} onDone={close}>
         <Notice>{say("record_representative_why")}</Notice>
         <AppointmentFields born={of.born ?? ""} value={appointment} onValue={setAppointment} />
       </ChangeForm>

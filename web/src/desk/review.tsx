@@ -1,6 +1,6 @@
 // One emergency in full, with its earlier reviews and the form for the next.
-import { useState } from "preact/hooks";
 import type { HospitalEmergencyRow, ReviewedRequestRow } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatList, formatTime } from "../format.ts";
 import { Button, Choice, Dialog, Facts, Form, Notice, TextField } from "../parts/index.ts";
 import { say, tell } from "../words/audit.ts";
@@ -82,9 +82,10 @@ export function Review({ of, now = of, onNewer, people, close }: ReviewInput) {
 function ReviewForm({ of, close }: { of: HospitalEmergencyRow; close: () => void }) {
   const { person, role } = useAccount() ?? {};
   const mayJustify = role !== "unassigned";
-  const [verdict, setVerdict] = useState<"" | "justified" | "investigate">("");
-  const [note, setNote] = useState("");
-  const [name, setName] = useState("");
+  const draft = useDraft(`review ${of.emergency}`);
+  const [verdict, setVerdict] = draft.field<"" | "justified" | "investigate">("verdict", "");
+  const [note, setNote] = draft.field("note", "");
+  const [name, setName] = draft.field("name", "");
   const send = async () => {
     if (!verdict) throw new Error(say("choose_verdict"));
     await call("review", { emergency: of.emergency, requests: of.requests.length, verdict, note, reviewer: person ? undefined : name });
@@ -92,7 +93,7 @@ function ReviewForm({ of, close }: { of: HospitalEmergencyRow; close: () => void
   };
   const verdicts = (["justified", "investigate"] as const).slice(mayJustify ? 0 : 1).map((one) => ({ value: one, label: say(one) }));
   return (
-    <Form send={say("save_review")} onSend={send}>
+    <Form send={say("save_review")} draft={draft} onSend={send}>
       <Choice
         label={say("verdict")}
         hint={!mayJustify && say("officers_justify")}

@@ -1,6 +1,7 @@
 // Shows that a patient has died or left, records either, and undoes it.
 import { useState } from "preact/hooks";
 import type { HospitalPatientRow, StandingOutput } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatDay, formatTime } from "../format.ts";
 import { Button, Details, Dialog, Notice, TextField } from "../parts/index.ts";
 import { say } from "../words/standing.ts";
@@ -50,7 +51,8 @@ export function StandingChanges({ of }: { of: HospitalPatientRow }) {
 }
 
 function ChangeDialog({ of, change, close }: { of: HospitalPatientRow; change: Change; close: () => void }) {
-  const [date, setDate] = useState("");
+  const draft = useDraft(`${change} ${of.patient}`);
+  const [date, setDate] = draft.field("date", "");
   const input = { patient: of.patient, undo: change === "alive" || change === "keep" || undefined };
   const send = () =>
     change === "death" || change === "alive" ? call("record-death", { ...input, date: date || undefined }) : call("remove-patient", input);
@@ -59,7 +61,7 @@ function ChangeDialog({ of, change, close }: { of: HospitalPatientRow; change: C
       <p>
         <bdi>{of.known_as}</bdi> {of.born && formatDay(of.born)}
       </p>
-      <ChangeForm send={say(change)} kind={input.undo ? "main" : "danger"} onSend={send} onDone={close}>
+      <ChangeForm send={say(change)} kind={input.undo ? "main" : "danger"} draft={draft} onSend={send} onDone={close}>
         <Notice>{say(`${change}_why`)}</Notice>
         {change === "death" && <TextField label={say("date_of_death")} type="date" required={false} value={date} onValue={setDate} />}
       </ChangeForm>

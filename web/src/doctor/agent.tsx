@@ -1,6 +1,7 @@
 // The doctor himself: whether his licence holds, his PIN for emergencies, and what waits to be sent.
 import { useState } from "preact/hooks";
 import type { TokenRow } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatDate, formatList, formatTime } from "../format.ts";
 import { doctorName, hospitalName } from "../names.ts";
 import { Button, Card, Details, Facts, Form, List, Loading, Notice, Page, Select, TextField, Tick, Troubles } from "../parts/index.ts";
@@ -42,7 +43,7 @@ export function Agent() {
   );
 }
 
-function Pin({ hasPin, onChosen }: { hasPin: boolean; onChosen: () => Promise<void> }) {
+export function Pin({ hasPin, onChosen }: { hasPin: boolean; onChosen: () => Promise<void> }) {
   const [pin, setPin] = useState("");
   const [repeated, setRepeated] = useState("");
   const choose = async () => {
@@ -59,7 +60,7 @@ function Pin({ hasPin, onChosen }: { hasPin: boolean; onChosen: () => Promise<vo
     </Form>
   );
   return (
-    <Card title={sayLater("pin_title")}>
+    <Card title={sayLater("pin_title")} tone={hasPin ? undefined : "warning"}>
       <p>{say(hasPin ? "pin_chosen" : "pin_why")}</p>
       {hasPin ? (
         <Details summary={sayLater("pin_forgotten")}>
@@ -116,14 +117,14 @@ function Program({ of: token, onGone }: { of: TokenRow; onGone: () => Promise<vo
 
 function NewToken({ onMade }: { onMade: () => Promise<void> }) {
   const { report } = useReport("patients", { offline: true });
-  const [name, setName] = useState("");
-  const [may, setMay] = useState<TokenRow["may"]>(["read"]);
-  const [patient, setPatient] = useState("");
+  const draft = useDraft("token-make");
+  const [name, setName] = draft.field("name", "");
+  const [may, setMay] = draft.field<TokenRow["may"]>("may", ["read"]);
+  const [patient, setPatient] = draft.field("patient", "");
   const [made, setMade] = useState<{ name: string; token: string }>();
   const make = async () => {
     const known = patient ? [patient] : undefined;
     setMade((await call("token-make", { name, may: [...may], known, offline: true })).report);
-    setName("");
     await onMade();
   };
   const patients = (report?.patients ?? []).map((one) => ({ value: one.patient, label: patientName(one.name) }));
@@ -138,7 +139,7 @@ function NewToken({ onMade }: { onMade: () => Promise<void> }) {
           <p>{sayLater("token_made_why")}</p>
         </Notice>
       )}
-      <Form send={sayLater("make_token")} onSend={make}>
+      <Form send={sayLater("make_token")} draft={draft} onSend={make}>
         <TextField label={sayLater("program_name")} hint={sayLater("program_name_hint")} required mostBytes={64} value={name} onValue={setName} />
         {rights.map((right) => (
           <Tick

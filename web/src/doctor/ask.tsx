@@ -1,8 +1,8 @@
 // The form by which a doctor asks for consent.
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatDuration } from "../format.ts";
 import { hospitalName } from "../names.ts";
 import { Choice, Details, Form, Select, TextField, Tick } from "../parts/index.ts";
-import { useKept } from "../route.ts";
 import { say } from "../words/ask.ts";
 import { whoIs } from "./card.tsx";
 import { useColleagues } from "./colleagues.ts";
@@ -50,12 +50,17 @@ function scopeOf({ need, topics: chosen, colleague, from, to, hospital }: Draft)
 }
 
 export function Ask({ patient, done }: { patient: string; done: () => void }) {
-  const [draft, setDraft] = useKept(`request ${patient}`, usual());
-  const change = (some: Partial<Draft>) => setDraft({ ...draft, ...some });
+  const kept = useDraft(`ask ${patient}`);
+  const draft = { ...usual(), ...kept.fields };
+  const change = (some: Partial<Draft>) => kept.change({ ...some, key: undefined });
   const { purpose, words, hours, uses } = draft;
   const send = async () => {
-    await call("ask", { ...scopeOf(draft), ...(await whoIs(patient)), purpose, words, hours, uses });
-    setDraft(usual());
+    const input = { ...scopeOf(draft), purpose, words, hours, uses };
+    // A second attempt on the same day has the time of the first as its key, so the patient is asked once.
+    const first = Number(kept.fields?.key);
+    const key = String(Date.now() - first < 86_400_000 ? first : Date.now());
+    kept.change({ key });
+    await kept.send(async () => call("ask", { ...input, key, ...(await whoIs(patient)) }));
     done();
   };
   return (
@@ -74,6 +79,7 @@ export function Ask({ patient, done }: { patient: string; done: () => void }) {
       <Details summary={say("more", { duration: formatDuration(hours), n: uses })}>
         <PeriodAndAccess draft={draft} change={change} />
       </Details>
+      {kept.note}
     </Form>
   );
 }

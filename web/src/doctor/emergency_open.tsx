@@ -12,6 +12,7 @@ import { isFinger, type Lock, lockName, lockOptions } from "../words/locks.ts";
 import { say as sayTouches } from "../words/touches.ts";
 import { openingTroubles, readMostUrgent } from "./emergency_case.tsx";
 import { emergencyCardIn, type Identified, identifiedBy, IdentifiedPatient, WhoIsIt } from "./emergency_patient.tsx";
+import { Later } from "./later.tsx";
 import { OpenCases } from "./open_cases.tsx";
 import { call, useReport } from "./operations.ts";
 
@@ -45,12 +46,14 @@ export function EmergencyOpen({ patient }: { patient?: string }) {
   const [who, setWho] = useState<Identified | undefined>(patient ? { patient } : undefined);
   const [isSearching, setSearching] = useState(false);
   const why = useJustification();
+  const status = useReport("status", { offline: true });
   const endSearch = (found?: Identified) => {
     setWho(found);
     setSearching(false);
   };
   return (
     <Page title={say("emergency")} lead={say("emergency_why")}>
+      {status.report?.has_pin === false && <Later quietly draw={({ Pin }) => <Pin hasPin={false} onChosen={status.again} />} />}
       <div class="urgent">
         {isSearching ? <SearchForm why={why} onEnd={endSearch} /> : <OpenForm who={who} why={why} onWho={setWho} onSearch={() => setSearching(true)} />}
       </div>

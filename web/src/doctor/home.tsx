@@ -1,6 +1,8 @@
 // The first screen: what patients answered since the doctor last looked, what he should do, and his patients by name.
 import { useState } from "preact/hooks";
 import type { DoctorGrantRow, DoctorRequestRow, MetPatient } from "../api_types.ts";
+import { isFor } from "../drafts/store.ts";
+import { useAllDrafts } from "../drafts/use_draft.tsx";
 import { folded } from "../folding.ts";
 import { formatDay, formatList, formatTime } from "../format.ts";
 import { hospitalName } from "../names.ts";
@@ -12,7 +14,6 @@ import { RequestLine } from "./requests.tsx";
 import { CardButtons } from "./card.tsx";
 import { OpenCases } from "./open_cases.tsx";
 import { countChosen, isUnread, readGrants } from "./grant.tsx";
-import { useDrafts } from "./chart/drafts.ts";
 import { Later } from "./later.tsx";
 import { patientName, usePatient } from "./names.tsx";
 import { useReport } from "./operations.ts";
@@ -162,7 +163,7 @@ function Patients({ all }: { all: readonly MetPatient[] }) {
 }
 
 function PatientRow({ of }: { of: MetPatient }) {
-  const hasDraft = useDrafts()?.some((one) => one.patient === of.patient);
+  const hasDraft = useAllDrafts()?.some((one) => isFor(one, of.patient));
   return (
     <a class="row" href={addressOf("patients", of.patient)}>
       <strong dir="auto">{patientName(of.name)}</strong>

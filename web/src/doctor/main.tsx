@@ -1,11 +1,13 @@
 // What a doctor sees: his patients, what they let him read, and emergencies, which are one press away on every page.
 import "./style.css";
 import type { ComponentChildren } from "preact";
+import { keepDrafts } from "../drafts/use_draft.tsx";
 import { isLaunched } from "../framing.ts";
+import { watchSession } from "../house/session_watch.tsx";
 import { doctorName, hospitalName } from "../names.ts";
 import { Page, Shell, start } from "../parts/index.ts";
 import { say } from "../words/doctor.ts";
-import { guardDrafts } from "./chart/drafts.ts";
+import { agentOf } from "./chart/drafts.ts";
 import { Home, newAnswers, useSeen } from "./home.tsx";
 import { PatientPage } from "./patient.tsx";
 import { EmergencyCase } from "./emergency_case.tsx";
@@ -62,5 +64,6 @@ function Doctor() {
   );
 }
 
-guardDrafts();
 watchSignIn(start(() => <Doctor />));
+watchSession();
+keepDrafts(agentOf);

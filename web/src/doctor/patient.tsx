@@ -1,6 +1,6 @@
 // A patient's chart by consent, with what the patient has granted and what the doctor has asked for.
-import { useState } from "preact/hooks";
 import type { DoctorGrantRow } from "../api_types.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatTime } from "../format.ts";
 import { Button, Details, Facts, Form, Icon, List, Notice, TextField, Troubles } from "../parts/index.ts";
 import { addressOf, type Path } from "../route.ts";
@@ -136,10 +136,11 @@ function EmergencyLink({ patient }: { patient: string }) {
 
 // A card has no name in it.
 function NameForm({ patient }: { patient: string }) {
-  const [name, setName] = useState("");
+  const draft = useDraft(`meet ${patient}`);
+  const [name, setName] = draft.field("name", "");
   return (
     <div class="name-form">
-      <Form send={say("keep_name")} onSend={() => call("meet", { known: patient, name, offline: true })}>
+      <Form send={say("keep_name")} draft={draft} onSend={() => call("meet", { known: patient, name, offline: true })}>
         <TextField label={say("name_for_list")} value={name} required mostBytes={256} onValue={setName} />
       </Form>
     </div>

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import type { CheckedFiles, PlannedRow, WrittenRow } from "../api_types.ts";
 import { upload } from "../api.ts";
+import { useDraft } from "../drafts/use_draft.tsx";
 import { formatList, formatSize } from "../format.ts";
 import { useProgress } from "../live.ts";
 import { tooLong } from "../parts/form.tsx";
@@ -12,6 +13,7 @@ import { whoIs } from "./card.tsx";
 import type { Scope } from "./chart/scope.ts";
 import { RecordTitle, usePatient } from "./names.tsx";
 import { call } from "./operations.ts";
+import { Signed } from "./signed.tsx";
 import { WritingLimit } from "./writing_limit.tsx";
 
 export interface ChosenFile {
@@ -113,7 +115,7 @@ export function Write({ scope, corrects }: { scope: Scope; corrects?: string }) 
     chosen.add(files);
   };
   const title = corrects ? sayLater("correct_of", { name }) : sayLater("write_of", { name });
-  if (written) return <Done title={title} back={scope.address("timeline")} records={written} />;
+  if (written) return <Done title={title} scope={scope} records={written} />;
   return (
     <Card title={title}>
       <WritingLimit key={patient} patient={patient} isBegun={chosen.files.length > 0}>
@@ -232,10 +234,11 @@ interface CheckedInput {
 
 function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) {
   const [isSure, setSure] = useState(false);
-  const [name, setName] = useState("");
-  const [title, setTitle] = useState("");
-  const [date, setDate] = useState("");
-  const [keywords, setKeywords] = useState("");
+  const draft = useDraft(["write", patient, corrects, ...chosen.files.map((one) => one.file.name)].join(" "));
+  const [name, setName] = draft.field("name", "");
+  const [title, setTitle] = draft.field("title", "");
+  const [date, setDate] = draft.field("date", "");
+  const [keywords, setKeywords] = draft.field("keywords", "");
   const files = usable(chosen.files, check);
   const fresh = check.records.filter((record) => corrects || !record.before);
   const before = check.records.filter((record) => !fresh.includes(record));
@@ -273,7 +276,7 @@ function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) 
       <LeftOut of={check} />
       {corrects && fresh.length > 1 && <Notice tone="warning">{sayLater("one_record_only", { n: fresh.length })}</Notice>}
       {fresh.length > 0 && !(corrects && fresh.length > 1) && (
-        <Form send={say(corrects ? "correct_now" : "write_now", { n: fresh.length })} onSend={write}>
+        <Form send={say(corrects ? "correct_now" : "write_now", { n: fresh.length })} draft={draft} onSend={write}>
           <h2>{sayLater("will_be_written", { n: fresh.length })}</h2>
           <Planned of={fresh} />
           {isAlone && (
@@ -300,17 +303,10 @@ function Checked({ chosen, check, patient, corrects, onWritten }: CheckedInput) 
   );
 }
 
-function Done({ title, back, records }: { title: string; back: string; records: readonly WrittenRow[] }) {
-  const waiting = records.filter((one) => one.place === null);
+function Done({ title, scope, records }: { title: string; scope: Scope; records: readonly WrittenRow[] }) {
   return (
     <Card title={title}>
-      {waiting.length > 0 ? (
-        <Notice tone="warning" title={say("signed_and_kept")}>
-          {say("signed_and_kept_why")}
-        </Notice>
-      ) : (
-        <Notice tone="good" title={say("written_now", { n: records.length })} />
-      )}
+      <Signed patient={scope.patient} records={records}>{say("written_now", { n: records.length })}</Signed>
       <ul class="items">
         {records.map((one) => (
           <li key={one.htxm}>
@@ -319,7 +315,7 @@ function Done({ title, back, records }: { title: string; back: string; records: 
         ))}
       </ul>
       <div class="actions">
-        <a class="button main" href={back}>
+        <a class="button main" href={scope.address("timeline")}>
           {sayLater("to_patient")}
         </a>
       </div>

@@ -53,21 +53,19 @@ function toFirstPage(): void {
   const channel = tabs();
   channel.postMessage("");
   channel.close();
+  // The account page tells a newcomer the name to sign in with.
+  if (hasJoined) return location.assign("/house");
   // The address may have a page's name behind it, which is where he wanted to go.
   if (location.pathname === "/" || isLaunched) location.reload();
   else location.assign(location.hash.startsWith("#/") ? `/${location.hash}` : "/");
 }
 
-let staying = "";
-
-// Signing in to this account no longer reloads the page.
-export function stayOnPageFor(account: string): void {
-  staying = account;
-}
+let hasJoined = false;
 
 async function enter(what: string, body: string | object): Promise<Question | undefined> {
-  const answer = await ask<Partial<Question> & { name?: string }>(what, body);
-  if (!answer.question && answer.name !== staying) toFirstPage();
+  const answer = await ask<Partial<Question>>(what, body);
+  hasJoined ||= what === "/begin";
+  if (!answer.question) toFirstPage();
   return answer.question ? (answer as Question) : undefined;
 }
 
@@ -76,7 +74,14 @@ export const begin = (invitation: string, passphrase: string) => enter("/begin",
 export const answerQuestion = (answer: object) => enter("/answer", answer);
 export const addFirstKey = (key: object) => enter("/first-key", key);
 
+let saveWork: (() => Promise<unknown>) | undefined;
+
+export function beforeSignOut(save: typeof saveWork): void {
+  saveWork = save;
+}
+
 export async function leave(): Promise<void> {
+  await saveWork?.();
   await ask("/sign-out", "");
   toFirstPage();
 }

@@ -1,31 +1,28 @@
 // Keeps a staff portal session alive while the person uses the page, and warns before it ends.
+import { render } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { me } from "../api.ts";
 import { Notice } from "../parts/content.tsx";
 import { ask } from "./calls.ts";
 
 const pollMs = 30_000;
-const savingMs = 5000; // drafts are saved when the focus leaves them, and two seconds after a change
 const activities = ["pointerdown", "keydown", "wheel", "input"]; // dictation causes only the last
 
-// Takes no more input that could not be saved.
-function closeForInput(): void {
-  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
-  document.getElementById("face")?.setAttribute("inert", "");
+export function watchSession(): void {
+  me().then(
+    (one) => one.house && render(<SessionWatch />, document.body.appendChild(document.createElement("div"))),
+    () => setTimeout(watchSession, pollMs),
+  );
 }
 
-export function SessionWatch() {
+function SessionWatch() {
   const [warning, setWarning] = useState<string>();
   useEffect(() => {
-    let closing: number | undefined;
     let reported = Number.NEGATIVE_INFINITY;
     const poll = async () => {
-      const session = await ask<{ ends_in: number; warning?: string }>("/session").catch(() => undefined);
+      const session = await ask<{ warning?: string }>("/session").catch(() => undefined);
       setWarning(session?.warning);
-      clearTimeout(closing);
-      document.getElementById("face")?.removeAttribute("inert");
-      if (!session) return void me().catch(() => {}); // by which the page learns that it is signed out
-      closing = setTimeout(closeForInput, session.ends_in - savingMs);
+      if (!session) me().catch(() => {}); // by which the page learns that it is signed out
     };
     const onActivity = () => {
       if (performance.now() - reported < pollMs) return;

@@ -1,5 +1,6 @@
 // How somebody signs in to the pages in a house: by his passphrase, and by a security key too if he has one.
 import { useEffect, useState } from "preact/hooks";
+import { storedDraftNames } from "../drafts/store.ts";
 import { formatDate } from "../format.ts";
 import { BeginForm, NewPassphrase } from "../parts/begin_form.tsx";
 import { Button, Card, Details, Dialog, Form, List, Notice, Page, TextField, useWork, WorkNews } from "../parts/index.ts";
@@ -41,6 +42,7 @@ function SignIn({ house, onSend, onNew }: { house: House; onSend: Enter; onNew: 
   return (
     <Page title={say("sign_in_at")}>
       {house.ended && <Notice>{house.ended}</Notice>}
+      {storedDraftNames().length > 0 && <p>{say("drafts_are_kept")}</p>}
       <Form send={say("sign_in")} onSend={send}>
         <TextField label={say("name")} hint={say("name_hint")} required autocomplete="username" value={name} onValue={setName} />
         <TextField
@@ -119,7 +121,7 @@ interface YouInput {
 export function You(input: YouInput) {
   return (
     <Page title={say("your_account")} lead={say("signs_out_itself")}>
-      <Details summary={say("name")}>{say("signed_in_as", { name: input.house.name })}</Details>
+      <Details summary={say("name")} isOpen>{say("signed_in_as", { name: input.house.name })}</Details>
       <div class="actions">
         <a class="button main" href="/">
           {say("to_pages")}

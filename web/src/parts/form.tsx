@@ -1,6 +1,7 @@
 // Forms on native elements: each field has a label, and says itself what is wrong with it.
 import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
+import type { FormDraft } from "../drafts/use_draft.tsx";
 import { say } from "../words/common.ts";
 import { useWork, WorkNews } from "./button.tsx";
 
@@ -10,14 +11,15 @@ interface FormInput {
   kind?: "main" | "danger";
   beside?: ComponentChildren; // other buttons
   onSend: () => unknown; // of a promise the form shows that it is busy, and why it failed
+  draft?: FormDraft; // ends when onSend has succeeded
 }
 
-export function Form({ children, send, kind = "main", beside, onSend }: FormInput) {
+export function Form({ children, send, kind = "main", beside, onSend, draft }: FormInput) {
   const work = useWork();
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
-    if (form.checkValidity()) return void work.run(onSend);
+    if (form.checkValidity()) return void work.run(draft ? () => draft.send(onSend) : onSend);
     form.querySelector<HTMLElement>(":invalid:not(fieldset)")?.focus();
   };
   return (
@@ -30,6 +32,7 @@ export function Form({ children, send, kind = "main", beside, onSend }: FormInpu
         </button>
         {beside}
       </div>
+      {draft?.note}
     </form>
   );
 }

@@ -4,7 +4,6 @@ import { useEffect, useState } from "preact/hooks";
 import { inBrowser, me } from "../api.ts";
 import { outOfFrame } from "../framing.ts";
 import { leave, onSigned } from "../house/calls.ts";
-import { SessionWatch } from "../house/session_watch.tsx";
 import { startEvents, useConnection } from "../live.ts";
 import { onNames, watchNames } from "../names.ts";
 import { loadProblems } from "../problems.ts";
@@ -69,10 +68,10 @@ export function Shell({ places, who, news, switcher, help, redirect = (path) => 
       </nav>
       <main id="main" tabIndex={-1}>
         {news}
-        {connection === "gone" && <OutageNotice effect="connection">{say("gone")}</OutageNotice>}
+        {connection === "gone" && <OutageNotice effect="connection">{say(isPortal ? "portal_gone" : "gone")}</OutageNotice>}
         {connection === "locked" ? (
           <Page title={say("locked")}>
-            <p>{say("locked_why")}</p>
+            <p>{say(isPortal ? "portal_locked" : "locked_why")}</p>
           </Page>
         ) : (
           <Guard key={[first, ...rest].join("/")}>{here ? here.page(rest) : <Lost />}</Guard>
@@ -104,6 +103,13 @@ function skip(event: Event): void {
   document.getElementById("main")?.focus();
 }
 
+// The second click of a double click would repeat the first, or press what has appeared in its place.
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail < 2 || !(event.target as Element).closest("button")) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
 // Draws a face into the document, anew when another language is chosen or names arrive. Returns what draws it anew.
 export function draw(face: () => ComponentChildren): () => void {
   const Face = face;
@@ -111,6 +117,7 @@ export function draw(face: () => ComponentChildren): () => void {
     document.documentElement.lang = locale();
     render(<Face />, document.getElementById("face")!);
   };
+  addEventListener("click", ignoreSecondClick, true);
   onLanguage(again);
   onNames(again);
   again();
@@ -121,17 +128,10 @@ export function draw(face: () => ComponentChildren): () => void {
 export function start(face: () => ComponentChildren): () => void {
   if (location.search === "?again") history.replaceState(history.state, "", location.pathname + location.hash); // see house/main.tsx
   startEvents();
-  const again = draw(face);
-  watchSession();
-  return again;
+  return draw(face);
 }
 
-function watchSession(): void {
-  me().then(
-    (one) => one.house && render(<SessionWatch />, document.body.appendChild(document.createElement("div"))),
-    () => setTimeout(watchSession, 30_000),
-  );
-}
+let isPortal = false;
 
 // Whose pages these are. Where a hospital shows them in its house, he signs out here, and the page goes when he has done
 // so anywhere.
@@ -141,7 +141,10 @@ function Who({ children }: { children?: ComponentChildren }) {
   useEffect(() => {
     if (inBrowser) return;
     me().then(
-      (one) => one.house && setName(one.name),
+      (one) => {
+        isPortal = !!one.house;
+        if (isPortal) setName(one.name);
+      },
       () => {}, // the page says that nothing answers
     );
   }, []);

@@ -124,9 +124,6 @@ export const { say, tell, table } = wordsOf({
   signed: ["Signed, and in the chart.", "已签名并写入病历。"],
   continue_draft: ["Unsigned draft: {form}", "未签名的草稿：{form}"],
   has_draft: ["unsigned draft", "有未签名的草稿"],
-  draft_saving: ["Saving the draft…", "正在保存草稿…"],
-  draft_saved: ["Draft saved.", "草稿已保存。"],
-  draft_not_saved: ["The draft is not saved yet. Keep this page open.", "草稿尚未保存，请勿关闭此页面。"],
   stored_elsewhere: [
     "In this emergency, what you sign is stored at {hospital}, which has the patient's records.",
     "本次紧急访问中，您签名的内容将保存在已有该患者病历的{hospital}。",

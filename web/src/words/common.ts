@@ -64,6 +64,11 @@ export const { say, tell, table } = wordsOf({
     "Caduceus on this computer does not answer. Trying again; the page goes on by itself.",
     "本机的 Caduceus 没有响应。正在重试，恢复后页面会自动继续。",
   ],
+  portal_gone: [
+    "The hospital's server does not answer. When it is back, you may have to sign in again.",
+    "医院服务器没有响应。恢复后，您可能需要重新登录。",
+  ],
+  portal_locked: ["Your session has ended. Sign in again.", "会话已结束，请重新登录。"],
   locked: ["This page is locked", "页面已锁定"],
   locked_why: [
     "It opens by the link that Caduceus shows when it starts. Start it again, and open the new link.",

@@ -17,7 +17,7 @@ export const { say, tell, table } = wordsOf({
     "Your hospital requires a security key. Choose one that you carry with you, such as a USB key or your phone: a key stored on this computer works only here.",
     "本院要求使用安全密钥。请选择可随身携带的密钥，如 USB 密钥或手机：保存在本机的密钥只能在本机使用。",
   ],
-  form_is_kept: ["Your form is kept. Sign in as {name} to continue.", "已填写的内容仍保留。请以 {name} 登录后继续。"],
+  drafts_are_kept: ["Unfinished forms are kept until their authors sign in again.", "未完成的表单已保留，填写者重新登录后即可继续。"],
   no_key: ["No security key at hand?", "身边没有安全密钥？"],
   no_key_how: [
     "Call your hospital's IT service: its command “lost-key” lets you in with your passphrase at once. In an emergency, do not wait: ask another doctor to open the patient's records.",
@@ -32,7 +32,7 @@ export const { say, tell, table } = wordsOf({
   ],
 
   your_account: ["Your account", "您的账户"],
-  signed_in_as: ["You are signed in as {name}", "您已登录：{name}"],
+  signed_in_as: ["You are signed in as {name}. Use this name whenever you sign in.", "您的登录名是 {name}，今后请用它登录。"],
   to_pages: ["To your pages", "前往您的页面"],
   signs_out_itself: [
     "Sign out when you leave a computer that others use. You are signed out after 30 minutes without use, and after 12 hours in any case.",

@@ -288,7 +288,10 @@ export const table: Record<string, Text> = {
       "您的备份中没有紧急访问的 PIN。如曾设置过，须先由{0}重置，再设置新的 PIN",
     ],
   "a PIN is required for emergency access: {0}": ["a PIN is required for emergency access: enter yours", "紧急访问需要 PIN：请输入"],
-  "{0}. Choose a PIN: run caduceus doctor pin": ["{0}. Choose a PIN first", "{0}。请先设置 PIN"],
+  "{0}. Choose a PIN: run caduceus doctor pin": [
+    "your hospital requires a PIN for each emergency, and has none for you. Choose a PIN first",
+    "您的医院要求每次紧急访问都输入 PIN，但尚无您的 PIN。请先设置 PIN",
+  ],
   "{0}: caduceus hospital reset-pin --doctor {1}": ["{0}. That is done in the admin console", "{0}。此操作在管理控制台中完成"],
   "these records are not verified, since no MED node answers: {0}": ["these records are not verified: {0}", "这些病历未经核验：{0}"],
   "the patient has no index on MED": [

@@ -16,6 +16,7 @@
 #include "client/hospital/session/staff_log_queue.h"
 #include "client/hospital/status/hospital_status.h"
 #include "client/hospital/status/portal_note.h"
+#include "core/crypto/primitives/hash.h"
 #include "host/net/address.h"
 #include "host/runtime/system.h"
 #include "host/store/durable_file.h"
@@ -45,6 +46,10 @@ Pages<Desk> desk_pages() {
   pages.operations = desk_and_paper_operations();
   std::erase_if(pages.operations, [](const Operation<Desk>& one) { return one.least_role == LeastRole::command_line; });
   pages.round = look_around;
+  pages.draft_key = [](Desk& desk) {
+    const roles::StaffActor& actor = desk.actor();
+    return derive_key(KeyHash::hsk, "drafts", {desk.member().table_key().expose(), encode(actor.account), big_endian(actor.account_id)});
+  };
   return pages;
 }
 

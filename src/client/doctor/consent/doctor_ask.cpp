@@ -9,6 +9,7 @@
 #include "client/doctor/session/referrals.h"
 #include "client/operation/operation.h"
 #include "core/base/shown_text.h"
+#include "core/crypto/primitives/hash.h"
 #include "core/roles/consent_request.h"
 #include "core/roles/doctor/records/doctor_referrals.h"
 #include "core/roles/doctor/records/patient_index.h"
@@ -53,6 +54,7 @@ struct AskInput {
   std::string words;
   std::uint64_t hours = 24;
   std::uint32_t uses = 1;
+  std::string key;
   bool wait = false;
   std::filesystem::path out;
   std::uint64_t minutes = 0;
@@ -75,6 +77,7 @@ struct AskInput {
     command.add_option("--words", words, "A message for the patient: what you would like to read, and why"_t);
     command.add_option("--hours", hours, "How many hours of access to request"_t).range(std::uint64_t{1}, std::uint64_t{87'600});
     command.add_option("--uses", uses, "How many times you need to fetch the records"_t).range(1U, Policy::most_uses);
+    command.add_option("--key", key, "Any text; a request with the same key is sent to this patient only once"_t);
     const Option folder = command.add_option("--out", out, "The directory in which to save the records"_t).makes_file();
     const Option waits = command.add_flag("--wait", wait, "Wait for the answer, and fetch the records if the patient consents"_t)
                              .needs(folder)
@@ -131,7 +134,13 @@ Checked<roles::QuestionId> write_request(DoctorSession& session, roles::WriteSet
                                          const Identity& hospital, const std::optional<roles::Party>& colleague) {
   const Time now = session.now();
   Rng& rng = session.random();
-  const roles::GrantQuestion question{rng.bytes<16>(), hospital, {input.purpose}, {input.words}, input.uses, now + input.hours * hour_ms};
+  roles::QuestionId id = rng.bytes<16>();
+  if (!input.key.empty()) {
+    const SecretKey ids = derive_key(KeyHash::hsk, "request ids", {session.chains().member().table_key().expose()});
+    std::copy_n(mac(ids, {encode(card.patient.identity), as_bytes(input.key)}).begin(), id.size(), id.begin());
+    if (change.get(roles::doctor_questions, id) || change.get(roles::sent_referrals, id)) return id;
+  }
+  const roles::GrantQuestion question{id, hospital, {input.purpose}, {input.words}, input.uses, now + input.hours * hour_ms};
   if (!input.hospital.empty()) return roles::ask_patient(change, session.self(), card, question, now, rng);
   const roles::ScopedQuestion request{question, input.scope(), {}};
   TRY_VOID(colleague ? roles::pass_on(change, session.self(), card, *colleague, request, now, rng)

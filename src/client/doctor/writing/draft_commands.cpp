@@ -1,5 +1,5 @@
 // caduceus doctor draft save, draft list: keeps what a doctor has typed and not yet signed. It is encrypted with the rest
-// of the agent's tables, so nothing stays in the browser of a shared computer.
+// of the agent's tables, and any computer can continue it.
 #include "client/doctor/delivery/doctor_delivery.h"
 #include "client/doctor/patients/card_input.h"
 #include "client/doctor/patients/renamed_patients.h"
@@ -11,7 +11,8 @@ namespace caduceus {
 namespace {
 
 constexpr std::size_t longest_draft = 512U << 10U;
-using DraftKey = std::pair<Identity, Text<1, 16>>;  // patient and form
+constexpr std::size_t longest_name = 16;
+using DraftKey = std::pair<Identity, Text<1, longest_name>>;  // patient and name
 constexpr roles::Table<DraftKey, Blob<1, longest_draft>> doctor_drafts{roles::doctor_table::doctor_drafts};
 
 struct DraftRow {
@@ -28,13 +29,13 @@ struct DraftRows {
 struct DraftInput : OfflineInput {
   CardInput patient;
   std::string form;
+  std::string author;
   std::string text;
 
   void declare(const Command& command) {
     patient.declare(command);
-    command.add_option("--form", form, "The form that the draft belongs to"_t)
-        .required()
-        .one_of({"note", "allergy", "prescribe", "stop", "resolve"});
+    command.add_option("--form", form, "The draft's name among this patient's drafts"_t).required();
+    command.add_option("--author", author, "Refuse the draft unless you are the doctor with this id"_t);
     command.add_option("--text", text, "The draft's contents; omit this to delete the draft"_t);
     OfflineInput::declare(command);
   }
@@ -42,6 +43,11 @@ struct DraftInput : OfflineInput {
 
 Result<Reported<NoOutput>> save_draft(DoctorSession& session, const DraftInput& input) {
   if (input.text.size() > longest_draft) return failure("{0} can have at most {1} bytes"_t, {"--text", std::to_string(longest_draft)});
+  if (input.form.empty()) return failure("{0} must not be empty"_t, {"--form"});
+  if (input.form.size() > longest_name) return failure("{0} can have at most {1} bytes"_t, {"--form", std::to_string(longest_name)});
+  // A tab that is still open sends its drafts with the cookie of whoever has signed in since.
+  if (!input.author.empty() && input.author != to_string(session.self().identity()))
+    return failure("this draft belongs to another doctor"_t);
   TRY(const Identity patient, input.patient.read_identity(session));
   const DraftKey key{patient, {input.form}};
   roles::WriteSet step = session.step();

@@ -1,11 +1,14 @@
-// What a doctor has typed and not signed. The agent stores it; this page holds only what the agent does not have yet.
+// The drafts of a chart's forms, how the doctor's agent stores them, and which form is open.
 import { useEffect, useState } from "preact/hooks";
-import type { DoctorInputs } from "../../api_types.ts";
+import type { Me } from "../../api.ts";
+import type { DraftRow, WrittenRow } from "../../api_types.ts";
+import { type Agent, isEmpty, isFor, type Draft as StoredDraft } from "../../drafts/store.ts";
+import { useAllDrafts } from "../../drafts/use_draft.tsx";
 import { go } from "../../route.ts";
-import { call, useReport } from "../operations.ts";
+import { call } from "../operations.ts";
 import { onlyReads } from "../reader.ts";
 
-export type FormName = DoctorInputs["draft-save"]["form"];
+export type FormName = "note" | "allergy" | "prescribe" | "stop" | "resolve";
 export type Fields = Partial<Record<string, string>>;
 export type Draft = { patient: string; form: FormName; fields: Fields };
 
@@ -14,59 +17,47 @@ interface Panel {
   about?: Fields; // the line that it ends
   takesFocus?: boolean;
   opener?: Element | null;
-  signed?: "delivered" | "waits";
+  signed?: WrittenRow[];
 }
 
 const panels = new Map<string, Panel>(); // by patient
-const edits = new Map<string, Draft & { state: "typed" | "sent" | "saved" | "failed" }>();
 const watchers = new Set<() => void>();
-const keyOf = ({ patient, form }: { patient: string; form: string }) => `${patient} ${form}`;
-const isEmpty = (fields: Fields) => !Object.values(fields).some(Boolean);
-let pause: number | undefined;
+
+// Returns the fields that say what a form acts on.
+export const subjectOf = ({ ends, entry, corrects, name }: Fields): Fields => ({ ends, entry, corrects, name });
+
+export const actionOf = (form: FormName, { ends, entry, corrects }: Fields = {}) => [form, ends, entry, corrects].join(" ");
+
+const formOf = ({ action }: StoredDraft) => action.split(" ")[0] as FormName;
+
+function parsed(text: string) {
+  try {
+    return text.startsWith("{") ? JSON.parse(text) : { text };
+  } catch {
+    return { text };
+  }
+}
+
+// Release 0.4.0 stored only the fields, and named a draft after its form.
+export function draftInRow({ patient: listedUnder, form: id, text }: DraftRow): StoredDraft {
+  const { patient = listedUnder, form = id, edited = 0, ...fields } = parsed(text);
+  return { action: actionOf(form, fields), patient, listedUnder, id, fields, edited };
+}
+
+export function agentOf({ identity: author, only_reads }: Me): Agent | undefined {
+  if (only_reads) return undefined;
+  return {
+    list: async () => (await call("draft-list", { offline: true })).report.drafts.map(draftInRow),
+    save(draft) {
+      const { patient, listedUnder: known = patient, id, fields, edited } = draft;
+      const text = isEmpty(draft) ? undefined : JSON.stringify({ ...fields, patient, form: formOf(draft), edited });
+      return call("draft-save", { known, form: id, text, author, offline: true }, { outlivesPage: true });
+    },
+  };
+}
 
 function redraw(): void {
   for (const watcher of watchers) watcher();
-}
-
-export async function saveDrafts(): Promise<void> {
-  const due = [...edits.values()].filter((one) => one.state === "typed" || one.state === "failed");
-  await Promise.all(
-    due.map(async (edit) => {
-      edit.state = "sent";
-      const text = isEmpty(edit.fields) ? undefined : JSON.stringify(edit.fields);
-      edit.state = await call("draft-save", { known: edit.patient, form: edit.form, text, offline: true }, { outlivesPage: true }).then(
-        () => "saved" as const,
-        () => "failed" as const,
-      );
-      if (edit.state === "failed") saveSoon();
-      redraw();
-    }),
-  );
-}
-
-function saveSoon(): void {
-  if (pause !== undefined) return;
-  pause = setTimeout(() => {
-    pause = undefined;
-    void saveDrafts();
-  }, 2000);
-}
-
-// Saves when the page is left, and asks before a draft is lost.
-export function guardDrafts(): void {
-  addEventListener("beforeunload", (event) => {
-    if ([...edits.values()].some((one) => one.state === "failed")) event.preventDefault();
-    void saveDrafts();
-  });
-  addEventListener("focusout", () => void saveDrafts());
-  document.addEventListener("visibilitychange", () => void saveDrafts());
-}
-
-export function editDraft(draft: Draft): void {
-  const hasFailed = edits.get(keyOf(draft))?.state === "failed";
-  edits.set(keyOf(draft), { ...draft, state: hasFailed ? "failed" : "typed" });
-  saveSoon();
-  redraw();
 }
 
 export function openForm(patient: string, form: FormName, about?: Fields): void {
@@ -76,46 +67,25 @@ export function openForm(patient: string, form: FormName, about?: Fields): void 
 }
 
 // Closes this form, unless another one was opened meanwhile.
-export function closeForm(patient: string, form: FormName, signed?: Panel["signed"]): void {
+export function closeForm({ patient, form, fields }: Draft, signed?: WrittenRow[]): void {
   const panel = panels.get(patient);
-  const isOpen = (panel?.form ?? form) === form;
+  const isOpen = !panel?.form || actionOf(panel.form, panel.about) === actionOf(form, fields);
   panels.set(patient, isOpen ? { signed } : { ...panel, signed });
   if (isOpen && panel?.opener instanceof HTMLElement) panel.opener.focus({ preventScroll: true });
   redraw();
 }
 
-function parsed(text: string): Fields {
-  try {
-    return text.startsWith("{") ? JSON.parse(text) : { text };
-  } catch {
-    return { text };
-  }
-}
-
-// Returns all drafts, or nothing until the agent has answered: a form must not overwrite a draft that it has not seen.
-export function useDrafts(): (Draft & { state: string })[] | undefined {
-  const [, draw] = useState(0);
+// Returns a patient's drafts, and which form is open: after a reload, that of the latest draft.
+export function usePanel(patient: string) {
+  const [, draw] = useState({});
   useEffect(() => {
-    const watcher = () => draw((n) => n + 1);
+    const watcher = () => draw({});
     watchers.add(watcher);
     return () => watchers.delete(watcher);
   }, []);
-  const { report } = useReport("draft-list", onlyReads ? undefined : { offline: true });
-  if (!report) return undefined;
-  const stored = new Map(report.drafts.map((one) => [keyOf(one), one]));
-  for (const [key, edit] of edits) {
-    if (edit.state === "saved" && (stored.get(key)?.text ?? "{}") === JSON.stringify(edit.fields)) edits.delete(key);
-  }
-  const unedited = report.drafts.filter((one) => !edits.has(keyOf(one)));
-  return [
-    ...unedited.map(({ patient, form, text }) => ({ patient, form: form as FormName, fields: parsed(text), state: "saved" })),
-    ...edits.values(),
-  ].filter((one) => !isEmpty(one.fields));
-}
-
-// Returns a patient's drafts, and which form is open: after a reload, that of the first draft.
-export function usePanel(patient: string) {
-  const drafts = useDrafts()?.filter((one) => one.patient === patient);
-  if (drafts && !panels.has(patient)) panels.set(patient, { form: drafts[0]?.form });
+  const drafts = useAllDrafts()
+    ?.filter((one) => isFor(one, patient))
+    .map((one) => ({ ...one, patient, form: formOf(one), fields: one.fields as Fields }));
+  if (drafts && !panels.has(patient)) panels.set(patient, { form: drafts[0]?.form, about: subjectOf(drafts[0]?.fields ?? {}) });
   return { drafts, panel: panels.get(patient) ?? {} };
 }

@@ -1,16 +1,17 @@
 // The note and the short forms. One is open at a time, beside the chart, and stays open while the doctor looks things up.
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { DoctorSummary } from "../../api_types.ts";
+import { DraftState, type FormDraft, useDraft } from "../../drafts/use_draft.tsx";
 import { withPlainDates } from "../../local_time.ts";
 import { Button, Choice, Dialog, Form, Icon, Notice, TextField, Tick } from "../../parts/index.ts";
 import { say, tell } from "../../words/chart.ts";
 import { say as sayCommon } from "../../words/common.ts";
-import { say as sayDoctor } from "../../words/doctor.ts";
 import { Later } from "../later.tsx";
 import { usePatient } from "../names.tsx";
-import { call, useReport } from "../operations.ts";
+import { call } from "../operations.ts";
+import { Signed } from "../signed.tsx";
 import { WritingLimit } from "../writing_limit.tsx";
-import { closeForm, type Draft, editDraft, type Fields, type FormName, openForm, saveDrafts, usePanel } from "./drafts.ts";
+import { actionOf, closeForm, type Draft, type Fields, type FormName, openForm, subjectOf, usePanel } from "./drafts.ts";
 import type { Scope } from "./scope.ts";
 
 // Returns "2026-11-30T14:05:00+08:00", so that a record has the doctor's day and not that of UTC.
@@ -33,18 +34,10 @@ function send({ patient: known, form, fields }: Draft) {
 }
 
 // The draft keeps the time of the first attempt, so a second one makes the same record and is not written again.
-async function sign(draft: Draft): Promise<void> {
+function sign(draft: Draft, kept: FormDraft): Promise<void> {
   const dated = { ...draft, fields: { ...draft.fields, time: draft.fields.time ?? localInstant(new Date()) } };
-  editDraft(dated);
-  await saveDrafts();
-  const { report } = await send(dated);
-  await discard(draft, report.records[0]?.place ? "delivered" : "waits");
-}
-
-function discard({ patient, form }: Draft, signed?: "delivered" | "waits"): Promise<void> {
-  editDraft({ patient, form, fields: {} });
-  closeForm(patient, form, signed);
-  return saveDrafts();
+  kept.change(dated.fields);
+  return kept.send(async () => closeForm(draft, (await send(dated)).report.records));
 }
 
 function titleOf({ form, fields: { ends = "problems" } }: Draft): string {
@@ -56,20 +49,18 @@ function titleOf({ form, fields: { ends = "problems" } }: Draft): string {
 export function Drafts({ scope: { patient } }: { scope: Scope }) {
   const { drafts = [], panel } = usePanel(patient);
   useEffect(() => () => void delete panel.signed, [panel]);
-  const waiting = useReport("status", panel.signed === "waits" ? { offline: true } : undefined).report?.deliveries;
-  const closed = drafts.filter((one) => one.form !== panel.form);
+  const closed = drafts.filter((one) => !panel.form || one.action !== actionOf(panel.form, panel.about));
   return (
     <>
-      {panel.signed === "delivered" && <Notice tone="good">{say("signed")}</Notice>}
-      {panel.signed === "waits" && waiting !== 0 && (
-        <Notice tone="warning" title={sayDoctor("signed_and_kept")}>
-          {sayDoctor("signed_and_kept_why")}
-        </Notice>
+      {panel.signed && (
+        <Signed patient={patient} records={panel.signed}>
+          {say("signed")}
+        </Signed>
       )}
       <div class="actions">
-        {closed.map(({ form, fields }) => (
-          <Button key={form} icon="write" onPress={() => openForm(patient, form)}>
-            {say("continue_draft", { form: titleOf({ patient, form, fields }) })}
+        {closed.map((one) => (
+          <Button key={one.id} icon="write" onPress={() => openForm(patient, one.form, subjectOf(one.fields))}>
+            {say("continue_draft", { form: titleOf(one) })} <bdi>{one.fields.name && `(${one.fields.name})`}</bdi>
           </Button>
         ))}
       </div>
@@ -88,22 +79,27 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
     box.current.querySelector<HTMLElement>("textarea, input")?.focus();
   });
   const { form, about } = panel;
+  const action = form ? actionOf(form, about) : "";
+  const kept = useDraft(action, patient);
   if (!form || !drafts) return null;
-  // The reason for stopping one medicine is not that for another.
-  const kept = drafts.find((one) => one.form === form && (!about || one.fields.entry === about.entry));
-  const draft = { patient, form, fields: kept?.fields ?? about ?? {} };
-  const change = (changed: Fields) => editDraft({ ...draft, fields: { ...draft.fields, ...changed, time: undefined } });
-  const beside = <Button onPress={() => (draft.fields.text ? setDiscarding(true) : discard(draft))}>{say("discard")}</Button>;
+  const draft = { patient, form, fields: (kept.fields as Fields | undefined) ?? about ?? {} };
+  const change = (changed: Fields) => kept.change({ ...draft.fields, ...changed, time: undefined });
+  const discard = () => {
+    kept.discard();
+    closeForm(draft);
+    setDiscarding(false);
+  };
+  const beside = <Button onPress={() => (draft.fields.text ? setDiscarding(true) : discard())}>{say("discard")}</Button>;
   return (
     <section class="card form-panel no-print" ref={box} aria-label={titleOf(draft)}>
       <div class="heading">
         <h2>{titleOf(draft)}</h2>
-        <button type="button" class="plain" aria-label={sayCommon("close")} onClick={() => closeForm(patient, form)}>
+        <button type="button" class="plain" aria-label={sayCommon("close")} onClick={() => closeForm(draft)}>
           <Icon name="close" />
         </button>
       </div>
-      <WritingLimit key={`${patient} ${form}`} patient={patient} isBegun={!!kept}>
-        <Form key={`${form} ${draft.fields.entry}`} send={say("sign")} beside={beside} onSend={() => sign(draft)}>
+      <WritingLimit key={`${patient} ${form}`} patient={patient} isBegun={!!kept.fields}>
+        <Form key={action} send={say("sign")} beside={beside} onSend={() => sign(draft, kept)}>
           <FormFields form={form} fields={draft.fields} change={change} chart={chart} />
           <Tick
             label={say("sensitive")}
@@ -118,14 +114,10 @@ export function FormPanel({ scope: { patient }, chart }: { scope: Scope; chart?:
           <p class="hint">{tell("signing_means", { name: chart?.patient.name || name })}</p>
         </Form>
       </WritingLimit>
-      {kept?.state === "failed" ? (
-        <Notice tone="warning">{say("draft_not_saved")}</Notice>
-      ) : (
-        <p class="hint">{kept && say(kept.state === "saved" ? "draft_saved" : "draft_saving")}</p>
-      )}
+      <DraftState of={kept.state} />
       {isDiscarding && (
         <Dialog title={say("discard_title")} onClose={() => setDiscarding(false)}>
-          <Form send={say("discard")} kind="danger" onSend={() => discard(draft).then(() => setDiscarding(false))}>
+          <Form send={say("discard")} kind="danger" onSend={discard}>
             <p>{say("discard_why")}</p>
           </Form>
         </Dialog>

@@ -20,7 +20,6 @@ import { openForm } from "./drafts.ts";
 import { Drafts, FormPanel } from "./forms.tsx";
 import { useNewRecords } from "./news.tsx";
 import type { Scope } from "./scope.ts";
-import { Sources } from "./source.tsx";
 import { Summary } from "./summary.tsx";
 import { Timeline } from "./timeline.tsx";
 
@@ -63,7 +62,7 @@ export function ChartPage({ scope: given, path: [tab = "summary", ...rest], news
     if (!chart || isFirstListing) return !error && <Loading />;
     if (tab === "results") return <Later draw={({ Results }) => <Results scope={scope} chosen={rest[0]} />} />;
     if (tab === "timeline") return <Timeline scope={scope} />;
-    if (tab === "record") return <Sources scope={scope} records={rest} />;
+    if (tab === "record") return <Later draw={({ Sources }) => <Sources scope={scope} records={rest} />} />;
     return tab === "all" ? <Later draw={({ WholeChart }) => <WholeChart scope={scope} />} /> : <Summary of={chart} scope={scope} />;
   };
   return (

@@ -1,6 +1,7 @@
 // One record as it was written, or two side by side. Its author can correct or withdraw it here.
 import { useState } from "preact/hooks";
 import type { TimelineRecord } from "../../api_types.ts";
+import { useDraft } from "../../drafts/use_draft.tsx";
 import { formatTime } from "../../format.ts";
 import { Button, Details, Dialog, Empty, Form, Loading, Notice, Select, TextField, Troubles } from "../../parts/index.ts";
 import { OriginLabel, OriginNotice } from "../../records/origin.tsx";
@@ -103,13 +104,15 @@ function Source({ of: record, scope }: { of: TimelineRecord; scope: Scope }) {
 }
 
 function Withdraw({ patient, record, close }: { patient: string; record: TimelineRecord; close: () => void }) {
-  const [reason, setReason] = useState("");
+  const draft = useDraft(`withdraw ${patient} ${record.record}`);
+  const [reason, setReason] = draft.field("reason", "");
   return (
     <Dialog title={sayDoctor("withdraw_title")} onClose={close}>
       <p>{tell("withdraw_why", { title: titleOf(record) })}</p>
       <Form
         send={sayDoctor("withdraw")}
         kind="danger"
+        draft={draft}
         onSend={() => call("withdraw", { known: patient, record: record.record, reason }).then(close)}
       >
         <TextField
