@@ -105,7 +105,8 @@ async function iosInstallsFirst() {
 
 async function pdfsOpenThroughTheShareSheet() {
   const attachment = { title: 'Biopsy', contentType: 'application/pdf', data: btoa(pdf) };
-  const report = { resourceType: 'DocumentReference', status: 'current', description: 'Pathology', content: [{ attachment }] };
+  const subject = { reference: 'Patient/p' };
+  const report = { resourceType: 'DocumentReference', status: 'current', subject, description: 'Pathology', content: [{ attachment }] };
   await net.write(card, 'Discharge letter.pdf', pdf);
   await net.write(card, 'Pathology.json', JSON.stringify(report));
   for (const [title, button] of Object.entries({ 'Discharge letter': 'Open the PDF', Pathology: 'Open: Biopsy' })) {

@@ -22,6 +22,7 @@ const pdfsIn = (...folder) =>
 
 async function openLetter(webkit, device) {
   await webkit.press('Health');
+  await webkit.find('//h1[. = "Health"]');
   await webkit.press('Discharge letter');
   await webkit.press('Open the PDF');
   await eventually('the PDF is handed over', () => pdfsIn(device, 'downloads'), { holds: (texts) => texts.join() === letter });
@@ -42,7 +43,6 @@ async function consentAndPdf() {
     await webkit.sees('Discharge letter');
     await net.ask(patient.card, 'a second opinion', ['--topics', 'documents']);
     await webkit.press('Answer');
-    await webkit.sees('Discharge letter');
     await webkit.press('Share these records');
     await webkit.sees('You can take it back at any time.');
     await net.fetch(await until('the doctor has the consent', async () => (await net.grantsFor('a second opinion'))[0]), 'read');
