@@ -30,6 +30,8 @@ export interface App {
   neverPressed: RegExp;
   /** The forms whose text `stored` cannot show. Every other form's success is checked. */
   storesNothing: RegExp;
+  /** The forms whose text must not come back, as the next emergency must not begin with the last patient's name. */
+  keepsNothing?: RegExp;
   cast(net: Network, surname: string, context: Context): Promise<Cast>;
 }
 
@@ -56,7 +58,7 @@ async function enrolFamily(net: Network, context: Context, parent: string, child
   const tab = new Tab(page, [], origin);
   const invite = async (name: string, born: string, more = {}): Promise<Omit<Patient, 'card'>> => {
     const made = await net.shell(hospitalOf.wallet).do('hospital invite', { role: 'patient', 'known-as': name, born, yes: true, ...more });
-    await page.goto(made.link);
+    await page.goto(String(made.link));
     return { name, born, identity: made.identity };
   };
   const withCard = async (patient: Omit<Patient, 'card'>) => {
@@ -136,6 +138,7 @@ const doctor: App = {
   viewport: { width: 1280, height: 720 },
   walksPerCast: 4,
   neverPressed: /Discard-the-record/,
+  keepsNothing: /^Emergency.*--Search/,
   storesNothing: /--(Search|Open-the-records|Make-its-token|Save-number|Save-the-name|Get-started|Begin)/,
   async cast(net, surname) {
     const hospital = hospitalOf.doctor;

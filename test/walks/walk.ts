@@ -250,7 +250,7 @@ export class Walk {
       if (fields.length > 0) form = (await this.window.look()).forms.find(({ id }) => id === before.id) ?? { ...form, fields: [] };
     }
     ++this.atlas.form(this.view, before).typed;
-    this.model.type(step.id, this.view, before, form, way);
+    if (!apps[this.app].keepsNothing?.test(nameOf(form))) this.model.type(step.id, this.view, before, form, way);
     await this.look();
   }
 
