@@ -170,6 +170,8 @@ std::optional<fhir::TypedRecord> own_typed_record(const ReadableRecord& record) 
 
 // A hospital lists a withdrawal only to those who may read it. A doctor's has the title "withdrawal of 1.2: REASON", in either language.
 std::string withdrawal_reason(const ReadableRecord& record, std::span<const ReadableRecord> all, Language language) {
+  // A hospital's systems give no reason, and may withdraw far too many records for the search below.
+  if (record.origin() != roles::RecordOrigin::doctor) return {};
   const ReadableRecord* last = &record;
   for (std::size_t left = all.size(); left > 0 && last->status == clinical::RecordStatus::withdrawn; --left) {
     const auto next = std::ranges::find_if(all, [&](const ReadableRecord& one) {
@@ -181,7 +183,7 @@ std::string withdrawal_reason(const ReadableRecord& record, std::span<const Read
   if (last == &record || last->source.content != clinical::Content::notice || last->is_hidden) return {};
   const std::string_view wide_colon = "：", colon = last->title.find(wide_colon) < last->title.find(": ") ? wide_colon : ": ";
   const std::size_t at = last->title.find(colon);
-  if (at == std::string::npos || last->origin() != roles::RecordOrigin::doctor) return {};
+  if (at == std::string::npos) return {};
   const clinical::Formatter format(language);
   return format.labelled(format.say("Reason"_t), one_line(last->title.substr(at + colon.size())));
 }

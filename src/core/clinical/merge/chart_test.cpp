@@ -55,6 +55,7 @@ TEST(chart, warns_of_a_medicine_whose_stop_left_with_a_corrected_record) {
   EXPECT_THAT(ChartPresenter(chart).gaps(),
               ElementsAre(HasSubstr("missing here (Amoxicillin; Warfarin 5 mg tablet; Pulmonary embolism).")));
   EXPECT_THAT(texts(chart, Section::medicines), ElementsAre(HasSubstr("may be outdated: a correction is missing")));
+  EXPECT_EQ(ChartPresenter(chart).sources().action, SourceAction::ask_hospital);
   EXPECT_EQ(without_correction(RecordOrigin::doctor).findings, chart.findings);
 }
 

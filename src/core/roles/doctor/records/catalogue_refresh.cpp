@@ -75,7 +75,9 @@ void take_item(WriteSet& step, Right& right, std::span<const RecordPlace> chosen
   if (item.corrected_by) row.corrected_by = item.corrected_by;
   if (!item.keywords.items.empty()) row.keywords.items = item.keywords.items;
   if (row.title.value.empty() && !item.keywords.items.empty()) row.title.value = item.keywords.items.front().value;
-  if (item.keywords.items.empty() && !item.title.value.empty()) row.title.value = item.title.value;
+  // A keyword is too short for the reason in a withdrawal's title.
+  const bool needs_title = item.keywords.items.empty() || item.state == ItemState::withdrawal;
+  if (needs_title && !item.title.value.empty()) row.title.value = item.title.value;
   row.is_fhir = row.is_fhir || is_fhir_item(item);
   row.reports = item.reports;
   row.size = std::max(row.size, item.size);
