@@ -127,7 +127,7 @@ async function codeForTheOther() {
   await tab.press(new RegExp(`^${child.name}`));
   await isShown(child);
   await tab.press('Use the code');
-  await tab.sees('is now one of your hospitals');
+  await tab.sees(`is now one of ${child.name}'s hospitals`);
   await tab.press('Done');
 }
 

@@ -99,7 +99,7 @@ export function doctorName(identity: string): string {
 }
 
 // A doctor who has published no name signs a record with their account, such as "dr-lee". Any other text stays as it is.
-export const withDoctorName = (text: string) => (/[.-]/.test(text) && listedDoctor(text) ? doctorName(text) : text);
+export const withDoctorName = (text: string) => (listedDoctor(text) ? doctorName(text) : text);
 
 // Names a doctor in a log. A published name can be changed afterwards, and an account cannot: it is added if they differ.
 export function loggedName(identity: string): string {

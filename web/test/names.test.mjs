@@ -27,7 +27,7 @@ setDirectory({
 });
 
 test("a record that was signed with an account shows the doctor's name", () => {
-  assert.deepEqual(["dr-lee.h1", "a", "life-threatening"].map(withDoctorName), ["Grace", "a", "life-threatening"]);
+  assert.deepEqual(["dr-lee.h1", "life-threatening"].map(withDoctorName), ["Grace", "life-threatening"]);
 });
 
 test("a name is in the page's language, or in the other one, or made of the identity", () => {

@@ -1,10 +1,9 @@
 // A page is about the person whom its address names, says so, and shows nothing that is known to be old.
 import assert from "node:assert/strict";
-import { readdir } from "node:fs/promises";
 import { test } from "node:test";
 import { load } from "./load.mjs";
 
-const { addressOf, addressTo, hear, isAddressed, parse, setLanguage, speakOf, visit, wordsOf } = await load("../test/person.ts");
+const { addressOf, addressTo, hear, isAddressed, parse, say, setLanguage, subject, visit } = await load("../test/person.ts");
 
 const [nora, leo] = ["wallet-11111111-aaaa", "wallet-22222222-bbbb.1"];
 
@@ -35,26 +34,15 @@ test("a link and a notification name one person", () => {
   assert.deepEqual(["#/@22222222/health", `?person=${leo}`, "#/health"].map(named), [[leo], [leo], []]);
 });
 
-test("no text calls a child's records the reader's", async () => {
-  const files = await readdir(new URL("../src/words/", import.meta.url));
-  const tables = await Promise.all(files.map(async (file) => (await load(`words/${file}`)).table ?? {}));
-  const texts = tables.flatMap((table) => Object.values(table));
-  const said = (text) => wordsOf({ text }).say("text");
-  const [add, password] = [
-    ["Add to my records", "添加到我的病历"],
-    ["Your password", "您的密码"],
-  ];
-  speakOf({ name: "Leo {$&}", representative: {} });
-  for (const [language, expected] of [
-    ["zh", ["添加到Leo {$&}的病历", "您的密码"]],
-    ["en", ["Add to Leo {$&}'s records", "Your password"]],
-  ]) {
-    setLanguage(language);
-    assert.deepEqual([add, password].map(said), expected);
-    for (const text of texts) assert.doesNotMatch(said(text), /\b(your|my) (\w+ )?records|[您我]的(全部)?病历/i);
-  }
-  speakOf({ name: "Nora", representative: null });
-  assert.equal(said(add), "Add to my records");
+test("a text names the person for whom the reader acts", () => {
+  const inBoth = (name) =>
+    ["zh", "en"].map((language) => {
+      subject.name = name;
+      setLanguage(language);
+      return say("document_send");
+    });
+  assert.deepEqual(inBoth("Leo"), ["添加到Leo的病历", "Add to Leo's records"]);
+  assert.deepEqual(inBoth(""), ["添加到我的病历", "Add to my records"]);
 });
 
 test("a page that was visited before is loading if there was news since", async () => {

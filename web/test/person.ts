@@ -5,11 +5,11 @@ import { type Program, runInBrowser } from "../src/api.ts";
 import { reports } from "../src/live.ts";
 
 export { hear } from "../src/live.ts";
-export { speakOf } from "../src/patient/subject.ts";
 export { addressOf, parse } from "../src/route.ts";
 export { addressTo, isAddressed } from "../src/wallet/address.ts";
 export { setLanguage } from "../src/words/language.ts";
-export { wordsOf } from "../src/words/table.ts";
+export { say } from "../src/words/submissions.ts";
+export { subject } from "../src/words/table.ts";
 
 const useReport = reports<{ count: { input: object; report: { n: number } } }>("patient");
 

@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { load } from "./load.mjs";
 
 const folder = new URL("../src/words/", import.meta.url);
-// English has forms for one and many, {n|record|records}, which Chinese does not need.
-const places = (text) => [...new Set(text.match(/\{[^}|]*\}/g))].sort();
+// English has forms for one and many, {n|record|records}, which Chinese does not need. Nor does it always need a {@your}.
+const places = (text) => [...new Set(text.match(/\{[^}|@]*\}/g))].sort();
 
 for (const file of await readdir(folder)) {
   const { table } = await load(`words/${file}`);

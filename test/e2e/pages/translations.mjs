@@ -4,7 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 const folder = new URL('../../../web/src/words/', import.meta.url);
 const found = new Map();
 for (const file of readdirSync(folder)) {
-  for (const [, english, chinese] of readFileSync(new URL(file, folder), 'utf8').matchAll(/: \[\s*"([^"]+)",\s*"([^"]+)"/g))
+  const source = readFileSync(new URL(file, folder), 'utf8').replace(/\{@(.+?)\}/g, '$1');
+  for (const [, english, chinese] of source.matchAll(/: \[\s*"([^"]+)",\s*"([^"]+)"/g))
     found.set(english, (found.get(english) ?? new Set()).add(chinese));
 }
 

@@ -17,7 +17,6 @@ import { SummaryPage } from "./summary.tsx";
 
 export { Help } from "./help.tsx";
 export { OutdatedNotice } from "./outdated_notice.tsx";
-export { speakOf } from "./subject.ts";
 
 export function health([what, which]: Path) {
   if (what === "records") return which ? <RecordPage name={which} /> : <RecordsPage />;

@@ -4,16 +4,16 @@ import { useEffect, useState } from "preact/hooks";
 import { speakToPatient } from "../audience.ts";
 import { Loading, Notice, start } from "../parts/index.ts";
 import { say } from "../words/patient.ts";
+import { subject } from "../words/table.ts";
 import { HelpDialog } from "./help_dialog.tsx";
-import { useReport } from "./operations.ts";
 import { type LaterPages, PatientPages } from "./pages.tsx";
+import { useRepresented } from "./representative.tsx";
 
 function App() {
   const [later, setLater] = useState<LaterPages>();
   const [hasFailed, setFailed] = useState(false);
   useEffect(() => void import("./later_pages.tsx").then(setLater, () => setFailed(true)), []);
-  const { report: status } = useReport("status", { offline: true });
-  later?.speakOf(status);
+  subject.name = useRepresented();
   return (
     <>
       <PatientPages later={later} news={hasFailed && <Notice tone="warning">{say("reload")}</Notice>} />

@@ -7,15 +7,15 @@ import { watchNames } from "../names.ts";
 import { Loading } from "../parts/index.ts";
 import { draw, Frame } from "../parts/shell.tsx";
 import { HelpDialog, HelpLink } from "../patient/help_dialog.tsx";
-import { speakOf } from "../patient/subject.ts";
 import { loadProblems } from "../problems.ts";
 import { onLanguage } from "../words/language.ts";
+import { subject } from "../words/table.ts";
 import { Advice } from "./advice.tsx";
 import { adviceFor, isInstalled, isIos } from "./browser.ts";
 import { ClosingPage, FaultPage, LockedPage, UnopenedPage } from "./closed_pages.tsx";
 import { watchDeskCodes } from "./desk_code.ts";
 import { Entrance } from "./entrance.tsx";
-import { family, hasBegun, loadFamily } from "./family.ts";
+import { family, hasBegun, knownName, loadFamily } from "./family.ts";
 import { FirstCode } from "./first_code.tsx";
 import { useIdleLock } from "./idle.ts";
 import { Later, loadLater } from "./later.tsx";
@@ -63,7 +63,7 @@ function Screen({ newer }: { newer: ServiceWorker | null }) {
 
 function App() {
   const newer = useUpdate(!!family.shown);
-  speakOf(family.unlock && family.shown?.status, family.shown?.formerName);
+  subject.name = family.unlock && family.shown?.status?.representative ? knownName(family.shown) : "";
   if (useIdleLock(!!family.unlock)) return <Frame><ClosingPage /></Frame>;
   // The key discards every component's state with the person.
   return (

@@ -4,11 +4,11 @@ import { wordsOf } from "./table.ts";
 export const { say, tell, table } = wordsOf({
   card_details: ["Allergies and a contact on the card", "在卡上显示过敏信息和联系人"],
   card_public: [
-    "Anyone who sees the card can read these, such as an ambulance crew. Your hospitals keep the contact and your choice for your next card.",
-    "看到卡片的人（如急救人员）都能直接读到这些内容。您的医院会保存联系人和此项设置，供下次制卡使用。",
+    "Anyone who sees the card can read these, such as an ambulance crew. {@Your} hospitals keep the contact and your choice for your next card.",
+    "看到卡片的人（如急救人员）都能直接读到这些内容。{@您}的医院会保存联系人和此项设置，供下次制卡使用。",
   ],
   card_adopted: [
-    "Your hospital kept these details from your earlier card. Check them before you print.",
+    "Your hospital kept these details from {@your} earlier card. Check them before you print.",
     "这些信息来自医院为您保存的旧卡设置，打印前请核对。",
   ],
   card_tick: ["Show allergies and date of birth", "显示过敏信息和出生日期"],
@@ -25,7 +25,7 @@ export const { say, tell, table } = wordsOf({
     "以下过敏所在的病历敏感或已隐藏，未列在卡上：{names}。",
   ],
   card_no_allergy: [
-    "No allergy was found in your records, so the card says nothing about allergies.",
+    "No allergy was found in {@your} records, so the card says nothing about allergies.",
     "病历中未找到过敏记录，因此卡上不显示过敏信息。",
   ],
   card_incomplete: [

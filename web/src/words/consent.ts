@@ -3,7 +3,7 @@ import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
   doctor_at: ["{doctor} of {hospital}", "{hospital}的{doctor}"],
-  everywhere: ["Asked for: {scope}, from all your hospitals", "请求范围：您在所有医院的{scope}"],
+  everywhere: ["Asked for: {scope}, from all {@your} hospitals", "请求范围：您在所有医院的{scope}"],
   records_at: ["Asked for: records at {hospital}", "请求范围：{hospital}的病历"],
   row_who: ["Who", "对方"],
   row_what: ["What", "内容"],
@@ -18,8 +18,8 @@ export const { say, tell, table } = wordsOf({
   omitted: ["{n} {n|record is|records are} left out unless you choose {n|it|them}.", "另有 {n} 份病历，须由您选择后才会共享。"],
   discloses_conditions: ["The reader will learn of these conditions: {names}.", "对方将得知以下健康问题：{names}。"],
   shared_whole: [
-    "Each record is shared whole, so its notes and files may say more. The reader also sees your name and date of birth.",
-    "病历整份共享，其中的文字和附件可能包含更多信息。对方还会看到您的姓名和出生日期。",
+    "Each record is shared whole, so its notes and files may say more. The reader also sees {@your} name and date of birth.",
+    "病历整份共享，其中的文字和附件可能包含更多信息。对方还会看到{@您}的姓名和出生日期。",
   ],
   awaits_erasure: [
     "The hospital plans to erase {titles}. Doctors cannot read that at the hospital meanwhile, so tell them if it matters.",

@@ -4,7 +4,7 @@ import { wordsOf } from "./table.ts";
 export const { say, table } = wordsOf({
   backup_title: ["Backup in a file", "文件备份"],
   backup_why: [
-    "If you lose both this device and your recovery code, a backup file brings your records back.",
+    "If you lose both this device and your recovery code, a backup file brings {@your} records back.",
     "万一本设备和恢复码都丢失，可以用备份文件找回病历。",
   ],
   backup_last: ["Last backup: {time}.", "上次备份：{time}。"],

@@ -2,7 +2,7 @@
 import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
-  sees_name: ["The reader also sees your name and date of birth.", "对方还会看到您的姓名和出生日期。"],
+  sees_name: ["The reader also sees {@your} name and date of birth.", "对方还会看到{@您}的姓名和出生日期。"],
   share_these: ["Share these records", "仅共享这些病历"],
   share_and_new: ["Share these and new ones", "共享这些及今后的新病历"],
   without_new: ["Without new ones:", "不含新病历："],
@@ -57,22 +57,22 @@ export const { say, tell, table } = wordsOf({
     "医院尚未确认，因此还未生效。本应用打开期间会继续尝试。",
   ],
   lapsed: [
-    "Nothing more comes from {hospital} under this consent, because it has closed, was removed from your account, or was linked again. Those records have to be shared again.",
-    "{hospital}已关闭、曾从您的账户中移除或已与您重新关联，对方无法再凭此授权从该院获得病历。这些病历需要重新共享。",
+    "Nothing more comes from {hospital} under this consent, because it has closed, was removed from {@your} account, or was linked again. Those records have to be shared again.",
+    "{hospital}已关闭、曾从{@您}的账户中移除或已与您重新关联，对方无法再凭此授权从该院获得病历。这些病历需要重新共享。",
   ],
 
   team_title: ["Share with a care team", "授权诊疗团队"],
   team_hint: ["For a stay in hospital", "适用于住院期间"],
   team_why: [
-    "Every doctor, nurse and pharmacist of this hospital can read what you choose and your new records, not only those on your ward. You see the name of each one who does.",
+    "Every doctor, nurse and pharmacist of this hospital can read what you choose and {@your} new records, not only those on your ward. You see the name of each one who does.",
     "该医院的所有医生、护士和药师都能查看您选择的病历及今后的新病历，不限于您所在的病区。每位查看者的姓名您都能看到。",
   ],
   team_hospital: ["Which hospital?", "哪家医院？"],
 
   offer_gone: ["There is nothing left to decide here", "此处已没有需要决定的内容"],
   renew_how: [
-    "Show or send the doctor your new check-in code, and answer their request. What you left out before stays unticked.",
-    "请向医生出示或发送您的新就诊码，再答复医生的请求。您之前未共享的病历仍不会被勾选。",
+    "Show or send the doctor {@your} new check-in code, and answer their request. What you left out before stays unticked.",
+    "请向医生出示或发送{@您}的新就诊码，再答复医生的请求。您之前未共享的病历仍不会被勾选。",
   ],
   share: ["Share", "共享"],
   keep_terms: ["Keep it as it is", "保持不变"],

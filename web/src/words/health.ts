@@ -11,8 +11,8 @@ export const { say, tell, table } = wordsOf({
   documents: ["Documents", "文书与图片"],
   other: ["Procedures and other care", "手术及其他诊疗"],
   current: ["Current", "当前"],
-  recorded: ["In your records", "已有记录"],
-  none_recorded: ["None found in your records", "病历中没有找到相关内容"],
+  recorded: ["In {@your} records", "已有记录"],
+  none_recorded: ["None found in {@your} records", "病历中没有找到相关内容"],
   and_more: ["and {n} more", "另有 {n} 项"],
   has_warning: ["See warning", "有警示"],
   summary_hint: ["To print or give to a doctor", "可打印或交给医生"],
@@ -20,14 +20,14 @@ export const { say, tell, table } = wordsOf({
 
   all_records: ["All records", "全部病历"],
   latest_records: ["Latest records", "最近的病历"],
-  search: ["Search your records", "搜索病历"],
+  search: ["Search {@your} records", "搜索病历"],
   nothing_found: ["Nothing found for “{text}”", "未找到“{text}”"],
   similar_spelling: [
     "No record has “{text}”. These have a similar spelling, which may mean something else.",
     "没有病历包含“{text}”。以下病历含有拼写相近的词，含义可能不同。",
   ],
   try_other_words: [
-    "Your records may use another name, such as a medicine's ingredient instead of its brand. You can also look under the topics in Health.",
+    "{@Your} records may use another name, such as a medicine's ingredient instead of its brand. You can also look under the topics in Health.",
     "病历中可能用的是别的名称，例如药品的通用名而非商品名。也可以在“健康”中按类别查找。",
   ],
   not_searched: [

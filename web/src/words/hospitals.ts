@@ -3,20 +3,20 @@ import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
   hospitals: ["Hospitals", "医院"],
-  my_hospitals: ["Your hospitals", "已关联的医院"],
+  my_hospitals: ["{@Your} hospitals", "已关联的医院"],
   more_hospitals: ["Add a hospital", "添加医院"],
   more_hospitals_why: [
-    "Its doctors can then add to your records. You still choose what to share.",
+    "Its doctors can then add to {@your} records. You still choose what to share.",
     "添加后，该院医生即可为您书写病历。授权给谁仍由您决定。",
   ],
-  was_added: ["{hospital} is now one of your hospitals.", "已关联{hospital}。"],
+  was_added: ["{hospital} is now one of {@your} hospitals.", "已关联{hospital}。"],
   no_number: ["Test results and letters from {hospital} cannot reach you yet", "{hospital}的检查结果和文书暂时无法送达"],
   no_number_why: ["Ask {n|its|each} front desk for a code with your medical record number.", "请向医院服务台索取带有您病历号的邀请码。"],
 
   desk_code: ["Code from a front desk", "服务台的邀请码"],
   desk_code_why: [
-    "Ask its front desk for a code, so that your test results and letters arrive here. A code also brings back your records there.",
-    "请向该院服务台索取邀请码，检查结果和文书才能存入您的病历。用邀请码也可以取回您在该院的病历。",
+    "Ask its front desk for a code, so that {@your} test results and letters arrive here. A code also brings back {@your} records there.",
+    "请向该院服务台索取邀请码，检查结果和文书才能存入{@您}的病历。用邀请码也可以取回{@您}在该院的病历。",
   ],
   scan_desk_code: ["Scan the code", "扫描邀请码"],
   paste_desk_code: ["Paste it instead", "改为粘贴"],

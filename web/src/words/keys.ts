@@ -4,7 +4,7 @@ import { wordsOf } from "./table.ts";
 export const { say, table } = wordsOf({
   lost_title: ["Was your old phone lost?", "您的旧手机丢了吗？"],
   lost_why: [
-    "Your records are on this device now. Your other devices can still open them, too.",
+    "{@Your} records are on this device now. Your other devices can still open them, too.",
     "病历已恢复到本设备。您的其他设备目前仍能查看这些病历。",
   ],
   lost_yes: ["Yes, it is lost or stolen", "是的，已丢失或被盗"],
@@ -13,15 +13,15 @@ export const { say, table } = wordsOf({
   lost_card: ["Lost a phone?", "手机丢了？"],
   sign_out: ["Sign out all other devices", "停用其他所有设备"],
   sign_out_why: [
-    "Once they are signed out, your other devices receive nothing new, and cannot share your records.",
-    "停用后，其他设备将收不到任何新内容，也无法再把您的病历授权给别人。",
+    "Once they are signed out, your other devices receive nothing new, and cannot share {@your} records.",
+    "停用后，其他设备将收不到任何新内容，也无法再把{@您}的病历授权给别人。",
   ],
   go_back: ["Go back", "返回"],
   you_keep: [
-    "You keep your records, the list of who read them, what you have hidden, and the details on your card. This changes:",
-    "您的病历、访问记录、隐藏设置和急救卡上显示的信息都会保留。以下内容会有变化：",
+    "You keep {@your} records, the list of who read them, what you have hidden, and the details on {@your} card. This changes:",
+    "{@您}的病历、访问记录、隐藏设置和急救卡上显示的信息都会保留。以下内容会有变化：",
   ],
-  ends_fingers: ["Your fingerprints have to be set up again for emergencies.", "急救用的指纹需要重新录入。"],
+  ends_fingers: ["{@Your} fingerprints have to be set up again for emergencies.", "急救用的指纹需要重新录入。"],
   links_ended: [
     "Earlier links to a health summary no longer work. Make a new link for anyone who still needs one.",
     "此前的健康摘要链接已失效。如对方仍需查看，请重新创建链接。",
@@ -89,8 +89,8 @@ export const { say, table } = wordsOf({
   not_yet: ["Your other devices are not signed out yet", "其他设备尚未停用"],
   waits_for: ["Waiting for {names}", "正在等待{names}确认"],
   goes_on: [
-    "Until a hospital confirms, your old devices can still open and share your records there, and some may be missing here. The app keeps trying whenever it is open, so do not remove it. If this lasts more than a day, contact the hospital's front desk.",
-    "在医院确认之前，旧设备仍能查看和共享您在该院的病历，部分病历也可能暂未在此显示。应用打开时会自动重试，请勿删除应用。如果超过一天仍未完成，请联系医院服务台。",
+    "Until a hospital confirms, your old devices can still open and share {@your} records there, and some may be missing here. The app keeps trying whenever it is open, so do not remove it. If this lasts more than a day, contact the hospital's front desk.",
+    "在医院确认之前，旧设备仍能查看和共享{@您}在该院的病历，部分病历也可能暂未在此显示。应用打开时会自动重试，请勿删除应用。如果超过一天仍未完成，请联系医院服务台。",
   ],
   held_up_by: ["What went wrong", "查看原因"],
   under_way: ["Your other devices are being signed out.", "正在停用您的其他设备。"],
@@ -103,11 +103,11 @@ export const { say, table } = wordsOf({
     "下次就诊时，请让医生扫描“共享”中您的新二维码。",
   ],
   history_gap: [
-    "The list of who read your records at {names} may be incomplete. The front desk there has all of it.",
-    "您在{names}的访问记录可能不完整，可到该院服务台查询全部记录。",
+    "The list of who read {@your} records at {names} may be incomplete. The front desk there has all of it.",
+    "{@您}在{names}的访问记录可能不完整，可到该院服务台查询全部记录。",
   ],
   redo_card: ["Make a new emergency card", "制作新的急救卡"],
-  redo_fingers: ["Set up your fingerprints again", "重新录入指纹"],
+  redo_fingers: ["Set up {@your} fingerprints again", "重新录入指纹"],
   understood: ["Got it", "知道了"],
   signed_out: ["This device was signed out", "本设备已停用"],
   signed_out_why: [
@@ -126,7 +126,7 @@ export const { say, table } = wordsOf({
   remove_old: ["Remove the old copy", "删除旧副本"],
   restore_title: ["Restore a backup file", "从备份文件恢复"],
   restore_why: [
-    "The file can be from a phone or a computer. Newer records then come from your hospitals.",
+    "The file can be from a phone or a computer. Newer records then come from {@your} hospitals.",
     "手机或电脑上生成的备份文件均可使用。备份之后的新病历会从医院自动获取。",
   ],
   restore_file: ["The backup file", "备份文件"],

@@ -17,7 +17,7 @@ export const { say, tell, table } = wordsOf({
     "您可以现在查看，也可以先咨询医生。如果还没有人和您谈过，无论是否查看，都请联系医院。",
   ],
   was_held: ["Held back at first", "曾暂缓发送"],
-  show_anyway: ["Show my records", "显示我的病历"],
+  show_anyway: ["Show {@my} records", "显示{@我}的病历"],
   history_ends: ["Only the patient sees who has read the records from {day} on.", "自 {day}起的访问记录仅向患者本人显示。"],
   unconfirmed: ["Confirm that this account is yours", "请确认账户由您本人持有"],
   unconfirmed_how: [

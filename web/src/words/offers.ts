@@ -3,7 +3,7 @@ import { wordsOf } from "./table.ts";
 
 export const { say, table } = wordsOf({
   offer_history: [
-    "{hospital} has added {n} older {n|record|records}. Until you answer, the reader sees that part of your history is missing.",
+    "{hospital} has added {n} older {n|record|records}. Until you answer, the reader sees that part of {@your} history is missing.",
     "{hospital}补录了 {n} 份既往病历。在您答复之前，对方会看到部分病史缺失的提示。",
   ],
   renew_title: ["Renew your consent for {doctor}?", "是否更新给{doctor}的授权？"],

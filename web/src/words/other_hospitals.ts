@@ -2,7 +2,7 @@
 import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
-  title: ["Keep it private at your other hospitals?", "在其他医院也保密吗？"],
+  title: ["Keep it private at {@your} other hospitals?", "在其他医院也保密吗？"],
   why: [
     "You are not sharing a sensitive record. A new record at {hospitals} could name the same condition or medicine, and nobody there knows that it is private.",
     "您有敏感病历没有共享。{hospitals}今后的新病历可能提到同一种疾病或药物，而那里并不知道这需要保密。",

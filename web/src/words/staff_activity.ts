@@ -2,8 +2,8 @@
 import { wordsOf } from "./table.ts";
 
 export const { say, tell, table } = wordsOf({
-  order_readmission: ["{hospital} was asked to move your records to another phone", "有人向{hospital}申请把您的病历转到另一部手机"],
-  order_erasure: ["{hospital} was asked to erase one of your records", "有人向{hospital}申请删除您的一份病历"],
+  order_readmission: ["{hospital} was asked to move {@your} records to another phone", "有人向{hospital}申请把{@您}的病历转到另一部手机"],
+  order_erasure: ["{hospital} was asked to erase one of {@your} records", "有人向{hospital}申请删除{@您}的一份病历"],
   order_other: ["{hospital} was asked to make a change that affects you", "有人向{hospital}申请了一项与您有关的变更"],
   entered_by: ["Entered by {name} · {time}", "经办人：{name} · {time}"],
   is_hidden: ["Doctors cannot read this record now, even in an emergency.", "目前医生无法查看这份病历，急救时也不能。"],
@@ -28,22 +28,22 @@ export const { say, tell, table } = wordsOf({
   no_activity: ["Nothing has been logged.", "暂无记录。"],
 
   replaced: [
-    "{hospital} no longer accepts this app: your records were moved to another one",
-    "{hospital}已停用本应用：您的病历已转入另一个应用",
+    "{hospital} no longer accepts this app: {@your} records were moved to another one",
+    "{hospital}已停用本应用：{@您}的病历已转入另一个应用",
   ],
   replaced_next: [
-    "What you see here is out of date, and your emergency card may not work. If you did not ask for this, call the hospital now and ask for the privacy officer.",
+    "What you see here is out of date, and {@your} emergency card may not work. If you did not ask for this, call the hospital now and ask for the privacy officer.",
     "这里显示的内容已不再更新，急救卡也可能失效。如果不是您本人申请的，请立即致电医院，联系隐私专员。",
   ],
   no_new_card: ["This app has no emergency card yet", "本应用还没有急救卡"],
-  not_moved: ["Your records at {hospitals} have not moved to this app yet", "您在{hospitals}的病历尚未转入本应用"],
-  old_id: ["If the front desk cannot find your name, show your old id", "如果服务台查不到您的姓名，请出示旧编号"],
+  not_moved: ["{@Your} records at {hospitals} have not moved to this app yet", "{@您}在{hospitals}的病历尚未转入本应用"],
+  old_id: ["If the front desk cannot find {@your} name, show your old id", "如果服务台查不到{@您}的姓名，请出示旧编号"],
   not_moved_next: [
     "They are missing here, and so is the list of who read them. A new emergency card does not open them. Take your identity document to the front desk there, and ask for a code.",
     "这里还看不到这些病历及其访问记录，新的急救卡也无法打开它们。请携带证件到相应医院的服务台领取邀请码。",
   ],
   unconfirmed: [
-    "If you were a patient at {hospitals}, your earlier records and who read them may be missing here. The app keeps checking.",
+    "If you were a patient at {hospitals}, {@your} earlier records and who read them may be missing here. The app keeps checking.",
     "如果您曾在{hospitals}就诊，这里可能缺少此前的病历及其访问记录。应用会继续核对。",
   ],
   old_in_force: [

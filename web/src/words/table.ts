@@ -5,6 +5,7 @@
 //   say("waits", { n: 2 })
 //
 // {name} is replaced by a value; {name|one|many} by "one" if the value is 1, else by "many".
+// {@your} and {@您} stay that word, or become "Leo's" and "Leo" for a reader who acts for Leo.
 import type { ComponentChildren, VNode } from "preact";
 import { Fragment, h } from "preact";
 import { formatNumber } from "../format.ts";
@@ -12,19 +13,20 @@ import { language } from "./language.ts";
 
 export type Text = readonly [english: string, chinese: string];
 
-type NameOf<Place extends string> = Place extends `${infer Name}|${string}` ? Name : Place;
+type NameOf<Place extends string> = Place extends `@${string}` ? never : Place extends `${infer Name}|${string}` ? Name : Place;
 type NamesIn<T extends string> = T extends `${string}{${infer Place}}${infer Rest}` ? NameOf<Place> | NamesIn<Rest> : never;
 type Values<T extends string, Value> = [NamesIn<T>] extends [never] ? [] : [values: Record<NamesIn<T>, Value>];
 
-// The person whom the texts are about, where that is not their reader (patient/subject.ts). Any text may name them as {whose}.
-export const subject = { name: "", reword: (text: string) => text };
+// The patient for whom the reader acts, if any. An app sets it before it draws.
+export const subject = { name: "" };
 
 // Takes a text apart: at even places what stands there, at odd places what is in braces.
 function split(text: Text): string[] {
-  return subject.reword(text[language() === "zh" ? 1 : 0]).split(/[{}]/);
+  return text[language() === "zh" ? 1 : 0].split(/[{}]/);
 }
 
 function choose(place: string, values: Record<string, unknown>): { name: string; chosen?: string } {
+  if (place[0] === "@") return { name: place, chosen: subject.name ? subject.name + (language() === "zh" ? "" : "'s") : place.slice(1) };
   const [name = "", one, many] = place.split("|");
   return one === undefined ? { name } : { name, chosen: values[name] === 1 ? one : (many ?? "") };
 }
@@ -39,7 +41,7 @@ export function wordsOf<const Table extends Record<string, Text>>(table: Table) 
 
     // Returns a text.
     say<Key extends keyof Table>(key: Key, ...values: Values<Table[Key][0], string | number>): string {
-      const all: Record<string, unknown> = { whose: subject.name, ...values[0] };
+      const all: Record<string, unknown> = values[0] ?? {};
       return split(table[key]!)
         .map((part, i) => {
           if (i % 2 === 0) return part;
@@ -52,7 +54,7 @@ export function wordsOf<const Table extends Record<string, Text>>(table: Table) 
     // Returns a text for a page: a value may be an element, and one in another script does not disturb the words
     // around it.
     tell<Key extends keyof Table>(key: Key, ...values: Values<Table[Key][0], ComponentChildren>): VNode {
-      const all: Record<string, ComponentChildren> = { whose: subject.name, ...values[0] };
+      const all: Record<string, ComponentChildren> = values[0] ?? {};
       const parts = split(table[key]!).map((part, i) => {
         if (i % 2 === 0) return part;
         const { name, chosen } = choose(part, all);

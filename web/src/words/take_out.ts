@@ -50,12 +50,12 @@ export const { say, tell, table } = wordsOf({
   link_stopped: ["The link no longer works. Whoever opened it may have saved a copy.", "链接已停用。此前打开过的人可能保存了副本。"],
   links_over: ["Earlier links ({n})", "已失效的链接（{n}）"],
   check_links: ["Check your link", "请查看您的链接"],
-  link_used: ["“{name}” opened your summary by a link", "“{name}”通过链接查看了您的摘要"],
+  link_used: ["“{name}” opened {@your} summary by a link", "“{name}”通过链接查看了{@您}的摘要"],
   name_unchecked: ["They typed this name themselves", "姓名由对方自行填写，未经核实"],
 
-  download_all: ["Download all my records", "下载我的全部病历"],
+  download_all: ["Download all {@my} records", "下载{@我}的全部病历"],
   download_why: [
-    "You get one ZIP file with every record that your hospitals have released to you, a summary, and who opened your records.",
+    "You get one ZIP file with every record that {@your} hospitals have released to you, a summary, and who opened {@your} records.",
     "您将得到一个 ZIP 文件，内含医院已向您开放的全部病历、一份摘要和访问记录。",
   ],
   download_unprotected: [
@@ -77,9 +77,9 @@ export const { say, tell, table } = wordsOf({
   ],
 
   card_outdated: [
-    "Your allergies have changed. Replace every copy of the card, on paper and on your lock screen.",
-    "您的过敏信息有了变化，请更新所有纸质急救卡和锁屏图片。",
+    "{@Your} allergies have changed. Replace every copy of the card, on paper and on your lock screen.",
+    "{@您}的过敏信息有了变化，请更新所有纸质急救卡和锁屏图片。",
   ],
-  reprint: ["Print your emergency card again", "请重新打印急救卡"],
+  reprint: ["Print {@your} emergency card again", "请重新打印急救卡"],
   on_lock_screen: ["Show these details in the lock screen picture too", "锁屏图片上也显示这些信息"],
 });
