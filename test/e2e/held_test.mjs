@@ -103,7 +103,7 @@ async function onScreens(newPhone, wrong) {
   await author.page.getByRole('dialog').waitFor({ state: 'detached' });
   await author.page.close();
   await tab.sees('Before you read on');
-  await tab.press('Show my records');
+  await tab.press("Show Kim Lee's records");
   await tab.sees(/biopsy/i);
   assert.doesNotMatch(await tab.page.evaluate(() => JSON.stringify(globalThis.calls)), /Pregnancy test|parents are not told/);
   await tab.page.close();
