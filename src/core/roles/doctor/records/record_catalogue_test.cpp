@@ -399,6 +399,13 @@ TEST_F(ReaderRows, the_marks_of_a_grant_that_does_not_follow_count_until_a_later
   EXPECT_TRUE(std::ranges::none_of(row.covers.items, [](const Cover& one) { return std::ranges::count(one.outdated.items, 0U) > 0; }));
 }
 
+TEST_F(ReaderRows, a_withdrawal_keeps_its_whole_title_beside_keywords) {
+  CatalogueItem withdrawal = item(2, ItemState::withdrawal, 1);
+  withdrawal.keywords.items = {{"ti"}};
+  list(give({2}), {withdrawal});
+  EXPECT_EQ(basis().records.at(0).row.title.value, "title");
+}
+
 // Each record has one entry. Tag 7 stands for warfarin, and tag 8 for metformin.
 struct ReaderStops : ReaderRows {
   // Lists the records, of which each has the medicine with that tag.
