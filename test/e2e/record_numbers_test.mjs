@@ -133,18 +133,21 @@ async function atTheConsole(browser) {
   assert.match(JSON.stringify(entries), new RegExp(listed.patient));
   await assert.rejects(desk('settle-care', '--patient', listed.patient), /not on the list/);
 
+  await kim.page.setViewportSize({ width: 360, height: 740 });
   await kim.go('records');
   await kim.fill('Patient', listed.patient.slice('patient:'.length).slice(0, 8));
   await kim.sees('No patient matches.');
   await kim.fill('Patient', '003');
   await kim.button('Ann Lee').waitFor();
+  await kim.field('Patient').first().press('Enter');
+  await kim.link('Ann Lee', kim.page.getByRole('table')).first().waitFor();
+  assert.match(await kim.field('Patient').first().inputValue(), /^Ann Lee/);
   await look('records');
-  await kim.page.keyboard.press('Enter');
-  await kim.sees('Asthma 003');
   await kim.go('patients', `patient:${'0'.repeat(20)}#1`);
   await kim.sees('This patient is not in the register');
   assert.equal(await kim.link('Invite again').count(), 0);
   await look('unknown-patient');
+  await kim.page.setViewportSize({ width: 1280, height: 740 });
 
   await kim.go('patients');
   await kim.fill('Find a patient', '003');
