@@ -1,14 +1,14 @@
 // The three apps: who uses each of them, what those people know, and where the text of their forms is promised to end up.
 import { readFileSync } from 'node:fs';
 import { until } from '../../tools/devnet/patience.mjs';
+import type { PatientStatusOutput } from '../../web/src/api_types.ts';
 import { consent } from '../e2e/consents.mjs';
 import { Tab } from '../e2e/wallet/town.mjs';
-import type { Operation } from '../lives/actor.ts';
 import { filesIn } from '../lives/plain_files.ts';
 import type { Stored } from './model.ts';
 import { type AppName, consoleAccounts, hospitalOf, type Network } from './network.ts';
 import { enrolPatient, hireDoctor, makeCard, openInEmergency, type Patient, treat } from './people.ts';
-import type { Context } from './window.ts';
+import type { Context, Page } from './window.ts';
 
 /** The people of a few walks. They share one browser profile, as a family shares a phone and a ward its computer. */
 export interface Cast {
@@ -35,21 +35,28 @@ export interface App {
   cast(net: Network, surname: string, context: Context): Promise<Cast>;
 }
 
-type Listing = [operation: Operation, input: object];
-
 /** Returns each row of these reports as one item. A row that names one of the patients is about that patient. */
-async function rowsOf(net: Network, member: string, listings: Listing[], patients: Patient[]): Promise<Stored[]> {
+async function rowsOf(net: Network, member: string, commands: string[], patients: Patient[]): Promise<Stored[]> {
   const items: Stored[] = [];
-  for (const [operation, input] of listings) {
-    const report: object = await net.shell(member).do(operation, input);
+  for (const command of commands) {
+    const report: object = await net.of(member, ...command.split(' '));
     for (const [key, value] of Object.entries(report)) {
       for (const text of [value].flat().map((row) => JSON.stringify(row))) {
         const person = patients.find(({ identity }) => text.includes(identity))?.name;
-        items.push({ list: `${key} in "${operation}"`, text, person });
+        items.push({ list: `${key} in "${command}"`, text, person });
       }
     }
   }
   return items;
+}
+
+/** Returns the last status that this person's wallet has given the page. */
+function statusIn(page: Page, person: string) {
+  const look = (wanted: string) => {
+    const { calls } = globalThis as unknown as { calls: { name: string; report?: PatientStatusOutput }[] };
+    return calls.findLast(({ name, report }) => name === 'status' && report?.name === wanted)?.report;
+  };
+  return page.evaluate(look, person);
 }
 
 async function enrolFamily(net: Network, context: Context, parent: string, child: string) {
@@ -57,22 +64,18 @@ async function enrolFamily(net: Network, context: Context, parent: string, child
   const page = await context.newPage();
   const tab = new Tab(page, [], origin);
   const invite = async (name: string, born: string, more = {}): Promise<Omit<Patient, 'card'>> => {
-    const made = await net.shell(hospitalOf.wallet).do('hospital invite', { role: 'patient', 'known-as': name, born, yes: true, ...more });
+    const made = await net.shell(hospitalOf.wallet).do('hospital invite', { role: 'patient', 'known-as': name, born, ...more });
     await page.goto(String(made.link));
     return { name, born, identity: made.identity };
   };
   const withCard = async (patient: Omit<Patient, 'card'>) => {
-    const look = (name: string) => {
-      const { calls } = globalThis as unknown as { calls: { report?: { name?: string; card_code?: string } }[] };
-      return calls.findLast(({ report }) => report?.name === name && report.card_code)?.report?.card_code;
-    };
-    const code: string = await until(`the check-in code of ${patient.name}`, () => page.evaluate(look, patient.name));
-    return { ...patient, card: net.newFile('card', Buffer.from(code, 'hex')) };
+    const { card_code } = await until(`the check-in code of ${patient.name}`, () => statusIn(page, patient.name));
+    return { ...patient, card: net.newFile('card', Buffer.from(card_code, 'hex')) };
   };
-  const first = await invite(parent, '1981-05-14');
+  const first = await invite(parent, net.birthdayIn(1981));
   await tab.choosePassword();
   await tab.writeCodeDown();
-  const second = await invite(child, `${new Date().getFullYear() - 6}-03-02`, { representative: parent, relationship: 'parent' });
+  const second = await invite(child, net.birthdayIn(new Date().getFullYear() - 6), { representative: parent, relationship: 'parent' });
   await tab.press('Someone who is not in this app yet');
   await tab.press('Get started');
   await tab.writeCodeDown(/^Make .* emergency card/);
@@ -95,12 +98,14 @@ const wallet: App = {
         await net.shell(doctor).do('doctor ask', { patient: patient.card, purpose, hospital });
     }
     await openInEmergency(net, doctor, emergencyCard);
+    const haveRequests = async () => {
+      await net.shell(doctor).do('doctor sync', {});
+      await page.evaluate(() => dispatchEvent(new Event('online')));
+      return (await Promise.all(patients.map(({ name }) => statusIn(page, name)))).every((status) => status?.questions);
+    };
+    await until('the requests have arrived', haveRequests, { pause: 1500 });
     await page.close();
-    const listings: Listing[] = [
-      ['hospital records', { newest: 40 }],
-      ['hospital error-reports', {}],
-      ['hospital disputes', {}],
-    ];
+    const listings = ['records --newest 40', 'error-reports', 'disputes'].map((command) => `hospital ${command}`);
     const stored = () => rowsOf(net, hospital, listings, patients);
     return { address: `${net.originOf('wallet')}/wallet/`, patients, accounts: {}, password, answers: [], stored };
   },
@@ -127,7 +132,7 @@ function recordReader(net: Network, hospital: string, patients: Patient[]) {
       }
       const { records } = await net.shell(hospital).do('hospital records', { patient: identity, newest: 200 });
       items.push(...records.map(({ htxm, title }) => ({ list: 'records', text: `${title} ${contents.get(htxm)}`, person: name })));
-      const requests = await rowsOf(net, name, [['patient requests', { offline: true }]], []);
+      const requests = await rowsOf(net, name, ['patient requests --offline'], []);
       items.push(...requests.map((item) => ({ ...item, person: name })));
     }
     return items;
@@ -143,8 +148,8 @@ const doctor: App = {
   async cast(net, surname) {
     const hospital = hospitalOf.doctor;
     const [amin, berg] = [await hireDoctor(net, hospital, 'Amin', surname), await hireDoctor(net, hospital, 'Berg', surname)];
-    const rosa = await enrolPatient(net, hospital, `Rosa ${surname}`, '1961-05-14');
-    const walter = await enrolPatient(net, hospital, `Walter ${surname}`, '1944-09-30');
+    const rosa = await enrolPatient(net, hospital, `Rosa ${surname}`);
+    const walter = await enrolPatient(net, hospital, `Walter ${surname}`);
     for (const patient of [rosa, walter]) {
       await treat(net, amin, patient);
       await net.shell(berg).do('doctor meet', { patient: patient.card });
@@ -175,8 +180,8 @@ const adminConsole: App = {
   async cast(net, surname) {
     const hospital = hospitalOf.console;
     const amin = await hireDoctor(net, hospital, 'Amin', surname);
-    const rosa = await enrolPatient(net, hospital, `Rosa ${surname}`, '1961-05-14');
-    const walter = await enrolPatient(net, hospital, `Walter ${surname}`, '1944-09-30');
+    const rosa = await enrolPatient(net, hospital, `Rosa ${surname}`);
+    const walter = await enrolPatient(net, hospital, `Walter ${surname}`);
     await treat(net, amin, rosa);
     const { htxu } = await openInEmergency(net, amin, (await makeCard(net, hospital, rosa)).file);
     const app = net.shell(rosa.name);
@@ -188,16 +193,15 @@ const adminConsole: App = {
     const { records } = await app.do('patient records', { newest: 2 });
     for (const { place } of records) await app.do('patient error-report', { record: place, words: 'That is not right.' });
     await app.do('patient sync', {});
-    const listings: Listing[] = [
-      ['hospital invitations', {}],
-      ['hospital orders', { all: true }],
-      ['hospital disputes', {}],
-      ['hospital error-reports', { answered: true }],
-      ['hospital emergencies', { newest: 40 }],
-      ['hospital directory', {}],
-      ['hospital privacy-notice', {}],
-      ['hospital staff-log', { kind: 'change', newest: 20 }],
-    ];
+    const listings = [
+      'invitations',
+      'orders --all',
+      'disputes',
+      'error-reports --answered',
+      'emergencies --newest 40',
+      'directory',
+      'staff-log --kind change --newest 20',
+    ].map((command) => `hospital ${command}`);
     const accounts = Object.fromEntries(Object.keys(consoleAccounts).map((name) => [name, name]));
     const stored = () => rowsOf(net, hospital, listings, [rosa, walter]);
     return { address: `${net.originOf('console')}/`, patients: [rosa, walter], accounts, password: net.passphrase, answers: [], stored };

@@ -59,7 +59,7 @@ function formSteps(walk: Walk, random: Random, form: Form) {
   const args = { form: nameOf(form) };
   const timesOf = (event: string, among: Step[]) => among.filter((step) => step.event === event && step.args.form === args.form).length;
   const hasText = walk.model.owed.some((typed) => formWith({ ...view, forms: [form] }, typed));
-  const isFilled = hasText || form.fields.length === 0 || (!takesText(form) && timesOf('type', steps.slice(-1)) > 0);
+  const isFilled = hasText || form.fields.length === 0 || timesOf('type', steps.slice(-1)) > 0;
   const manner = random.pickBy<Step['args']>([{}, { gap: 0 }, { gap: 80 }, { waits: 'no' }], (one) =>
     'gap' in one ? 1 : 'waits' in one ? 0.8 : 2,
   );

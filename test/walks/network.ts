@@ -12,6 +12,7 @@ export class Network extends Devnet {
   declare program: string;
   declare readonly port: number;
   private fileCount = 0;
+  private birthCount = 0;
 
   /** Another program than the build's cannot start from the build's cached network. */
   constructor(program?: string) {
@@ -28,6 +29,10 @@ export class Network extends Devnet {
   /** Runs commands in the folder of a hospital, a doctor or a patient. */
   shell(member: string) {
     return new Shell(this, this.path(member), () => {});
+  }
+  /** A hospital would take two people with one given name and one birth date for the same patient. */
+  birthdayIn(year: number) {
+    return new Date(Date.UTC(year, 0, ++this.birthCount)).toISOString().slice(0, 10);
   }
   newFile(name: string, content?: string | Buffer): string {
     const folder = this.path('files', String(++this.fileCount));

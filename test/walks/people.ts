@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { eventually } from '../../tools/devnet/patience.mjs';
 import { untilPublished } from '../e2e/notes.mjs';
+import { Refused } from '../lives/actor.ts';
 import type { Network } from './network.ts';
 
 export interface Patient {
@@ -23,9 +24,9 @@ export async function hireDoctor(net: Network, hospital: string, given: string, 
 }
 
 /** The patient's folder has the patient's name. */
-export async function enrolPatient(net: Network, hospital: string, name: string, born: string): Promise<Patient> {
-  const out = net.newFile('invitation');
-  await net.shell(hospital).do('hospital invite', { role: 'patient', 'known-as': name, born, yes: true, out });
+export async function enrolPatient(net: Network, hospital: string, name: string): Promise<Patient> {
+  const [out, born] = [net.newFile('invitation'), net.birthdayIn(1961)];
+  await net.shell(hospital).do('hospital invite', { role: 'patient', 'known-as': name, born, out });
   const { identity } = await net.of(name, 'patient', 'start', '--invitation', out);
   return { name, born, identity, card: net.path(name, 'card') };
 }
@@ -70,5 +71,8 @@ export async function makeCard(net: Network, hospital: string, patient: Patient)
 export async function openInEmergency(net: Network, doctor: string, card: string) {
   const agent = net.shell(doctor);
   await eventually('the emergency card works', () => agent.do('doctor emergency-locks', { card }), { pause: 2000 });
-  return agent.do('doctor emergency-open', { card, reason: 'unconscious', pin: net.path('pin') });
+  // An index that is not complete yet makes the command fail in part.
+  const answer = await agent.try('doctor emergency-open', { card, reason: 'unconscious', pin: net.path('pin') });
+  if (!answer.report) throw new Refused(answer);
+  return answer.report;
 }

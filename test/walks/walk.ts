@@ -226,7 +226,8 @@ export class Walk {
     if (type === 'number') return isRequired && !field.value ? min || '3' : undefined;
     if (type === 'file') return known ?? this.net.newFile('letter.pdf', pdfWith(inventedWord(place)));
     if (type === 'email') return 'someone@example.invalid';
-    return known ?? (takesText(form) ? marker(place) : random.pick(['', ...this.cast.patients.map(({ name }) => name)]));
+    const isKept = takesText(form) && !apps[this.app].keepsNothing?.test(nameOf(form));
+    return known ?? (isKept ? marker(place) : random.pick(['', ...this.cast.patients.map(({ name }) => name)]));
   }
 
   private async type(step: Step, before: Form) {
@@ -250,7 +251,7 @@ export class Walk {
       if (fields.length > 0) form = (await this.window.look()).forms.find(({ id }) => id === before.id) ?? { ...form, fields: [] };
     }
     ++this.atlas.form(this.view, before).typed;
-    if (!apps[this.app].keepsNothing?.test(nameOf(form))) this.model.type(step.id, this.view, before, form, way);
+    this.model.type(step.id, this.view, before, form, way);
     await this.look();
   }
 

@@ -6,7 +6,7 @@ import { type Field, installProbe, type Screen } from './probe.ts';
 
 export type Browser = Extract<Awaited<ReturnType<typeof openBrowser>>, { newContext: unknown }>;
 export type Context = Awaited<ReturnType<Browser['newContext']>>;
-type Page = Awaited<ReturnType<Context['newPage']>>;
+export type Page = Awaited<ReturnType<Context['newPage']>>;
 
 export async function openProfile(browser: Browser, viewport: { width: number; height: number }) {
   const context = await browser.newContext({ locale: 'en-GB', viewport, reducedMotion: 'reduce', acceptDownloads: false });
